@@ -31,6 +31,7 @@ export function outcomeOf(drill) {
     predicted: Object.fromEntries(
       drill.probes.flatMap((probe) => (probe.predicted === undefined ? [] : [[probe.name, probe.predicted]])),
     ),
+    acknowledgedWrites: drill.probes.reduce((sum, probe) => sum + (probe.acknowledgedWrites ?? 0), 0),
     lostWrites: drill.probes.reduce((sum, probe) => sum + (probe.lostWrites ?? 0), 0),
     healSeconds: drill.healSeconds,
   };

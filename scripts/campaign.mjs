@@ -4,10 +4,12 @@
 // a run whose control probe was disturbed, or that could not be measured, counts for nothing and is made up for.
 // `power-cut-staggered --orders` takes every order of the hosts instead, with a pause below and one above the time after
 // which Galera gives a member up, cut off and shut down: 24 runs for three hosts, in campaigns/NAME-orders.jsonl.
+// Those of another spec are in campaigns/SPEC/. `--together 5` makes five runs with one command, and so with the same instances;
+// `--tolerant` judges as a rehearsal does, for twins of a whole cloud, which always hold the machine up.
 // Runs `./hastack drill SPEC NAME --lab --strict --json --yes`; HASTACK names another program (tests use that).
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
@@ -15,39 +17,47 @@ import { counted, figures, outcomeOf, readLines } from './campaign-results.mjs';
 
 /** Runs that count are made up for at most so often, or a broken machine would go on for ever. */
 const ATTEMPTS_PER_RUN = 3;
+const USUAL_SPEC = 'examples/three-controllers.yaml';
 
 function main() {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
       runs: { type: 'string', default: '20' },
-      spec: { type: 'string', default: 'examples/three-controllers.yaml' },
+      spec: { type: 'string', default: USUAL_SPEC },
       directory: { type: 'string', default: 'campaigns' },
       resume: { type: 'boolean', default: false },
+      together: { type: 'string', default: '1' },
+      tolerant: { type: 'boolean', default: false },
       orders: { type: 'boolean', default: false },
     },
   });
   const [name] = positionals;
   const cases = values.orders ? ordersOf(values.spec).map((order) => `${name}:${order}`) : [];
   const runs = values.orders ? cases.length : Number(values.runs);
-  if (name === undefined || !Number.isInteger(runs) || runs < 1)
-    fail('usage: npm run campaign NAME -- [--runs 20 | --orders] [--resume]');
-  mkdirSync(values.directory, { recursive: true });
-  const file = join(values.directory, `${name.replaceAll(':', '-')}${values.orders ? '-orders' : ''}.jsonl`);
+  const together = values.orders ? 1 : Number(values.together);
+  if (name === undefined || ![runs, together].every((each) => Number.isInteger(each) && each > 0))
+    fail('usage: npm run campaign NAME -- [--runs 20 | --orders] [--together 1] [--tolerant] [--spec FILE] [--resume]');
+  const directory = join(values.directory, values.spec === USUAL_SPEC ? '' : basename(values.spec, '.yaml'));
+  mkdirSync(directory, { recursive: true });
+  const file = join(directory, `${name.replaceAll(':', '-')}${values.orders ? '-orders' : ''}.jsonl`);
   if (existsSync(file) && !values.resume) fail(`${file} exists; --resume goes on with it, or move it away`);
   const lines = readLines(file);
   while (counted(lines).length < runs && lines.length < runs * ATTEMPTS_PER_RUN) {
     const done = new Set(counted(lines).map((each) => each.case));
     const special = cases.find((each) => !done.has(each));
-    const line = {
-      campaign: name,
-      run: lines.length + 1,
-      ...(special !== undefined && { case: special }),
-      ...busy(() => runOnce(values.spec, special ?? name)),
-    };
-    appendFileSync(file, `${JSON.stringify(line)}\n`);
-    lines.push(line);
-    console.log(`${special ?? name} ${counted(lines).length}/${runs}: ${line.discarded ?? line.verdict}`);
+    const names = Array.from({ length: Math.min(together, runs - counted(lines).length) }, () => special ?? name);
+    for (const result of busy(() => drilled(values, names))) {
+      const line = {
+        campaign: name,
+        run: lines.length + 1,
+        ...(special !== undefined && { case: special }),
+        ...result,
+      };
+      appendFileSync(file, `${JSON.stringify(line)}\n`);
+      lines.push(line);
+      console.log(`${special ?? name} ${counted(lines).length}/${runs}: ${line.discarded ?? line.verdict}`);
+    }
   }
   console.log(summary(name, lines));
   const passed = counted(lines).length >= runs && counted(lines).every((line) => line.verdict === 'pass');
@@ -71,9 +81,11 @@ function permutations(items) {
 /** Adds the part of the time in which some process waited for a processor: figures of a full machine are its own. */
 function busy(run) {
   const before = [waitedMicroseconds(), performance.now()];
-  const line = run();
+  const lines = run();
   const waited = (waitedMicroseconds() - before[0]) / 1000 / (performance.now() - before[1]);
-  return Number.isFinite(waited) ? { ...line, waitedForProcessors: Math.round(waited * 100) / 100 } : line;
+  return Number.isFinite(waited)
+    ? lines.map((line) => ({ ...line, waitedForProcessors: Math.round(waited * 100) / 100 }))
+    : lines;
 }
 
 /** Since boot, of the whole machine; NaN where the kernel does not count it. */
@@ -82,10 +94,11 @@ function waitedMicroseconds() {
   return existsSync(file) ? Number(/^some .*total=(\d+)/.exec(readFileSync(file, 'utf8'))?.[1]) : Number.NaN;
 }
 
-function runOnce(spec, name) {
+function drilled({ spec, tolerant }, names) {
   const startedAt = new Date().toISOString();
   const program = process.env.HASTACK ?? './hastack';
-  const { stdout, status, error } = spawnSync(program, ['drill', spec, name, '--lab', '--strict', '--json', '--yes'], {
+  const words = ['drill', spec, ...names, '--lab', ...(tolerant ? [] : ['--strict']), '--json', '--yes'];
+  const { stdout, status, error } = spawnSync(program, words, {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
     maxBuffer: 2 ** 28,
@@ -93,19 +106,15 @@ function runOnce(spec, name) {
   try {
     if (error !== undefined) throw error;
     const document = JSON.parse(stdout.trim().split('\n').at(-1) ?? '');
-    if (document.error !== undefined) return { startedAt, discarded: document.error.message };
-    const [drill] = document.drills;
-    const result = {
-      startedAt,
-      runId: document.runId,
-      command: document.command,
-      versions: document.versions,
-      ...outcomeOf(drill),
-    };
-    const unmeasured = drill.verdict === 'inconclusive' || drill.verdict === 'refused';
-    return unmeasured ? { ...result, discarded: `${drill.verdict}: ${drill.reason}` } : result;
+    if (document.error !== undefined) return [{ startedAt, discarded: document.error.message }];
+    const { runId, command, versions } = document;
+    return document.drills.map((drill) => {
+      const result = { startedAt: drill.startedAt, runId, command, versions, ...outcomeOf(drill) };
+      const unmeasured = drill.verdict === 'inconclusive' || drill.verdict === 'refused';
+      return unmeasured ? { ...result, discarded: `${drill.verdict}: ${drill.reason}` } : result;
+    });
   } catch (cause) {
-    return { startedAt, discarded: `no result (exit ${status}): ${cause.message}` };
+    return [{ startedAt, discarded: `no result (exit ${status}): ${cause.message}` }];
   }
 }
 

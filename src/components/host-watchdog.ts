@@ -13,6 +13,7 @@ export default component({
   after: [],
   when: (cluster) => 'instance-ha' in cluster.services && watchedHosts(cluster).length > 0,
   startedBy: 'host',
+  ownKernel: true,
   packages: ['sbd', 'pacemaker-cli-utils'],
   steps: [{ on: 'each', resources: () => [file({ path: '/etc/default/sbd', content: SBD_DEFAULTS })] }],
   health: () => [

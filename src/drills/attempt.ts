@@ -96,14 +96,12 @@ function whyNever({ run, drill }: AttemptContext): string | undefined {
 
 function stopsInstances({ cluster }: DrillRun, { fault, fences }: Drill, host: string): boolean {
   const roles = cluster.hosts.find(({ name }) => name === host)?.roles ?? [];
-  // Pacemaker switches a host off that is cut off.
-  const powers = ['host-power-off', 'host-reboot', ...('instance-ha' in cluster.services ? ['host-isolated'] : [])];
-  return (powers.includes(fault) || fences === true) && roles.includes('compute');
+  return (['host-power-off', 'host-reboot'].includes(fault) || fences === true) && roles.includes('compute');
 }
 
 function faultContextOf({ run, hosts }: AttemptContext, placement: Placement, began: number): FaultContext {
-  const { faultActions: actions, cluster, vipAddress, health, lease, clock } = run;
-  return { actions, hosts, cluster, placement, vipAddress, health, lease, clock, began };
+  const { faultActions: actions, cluster, vipAddress, health, lease, clock, lab } = run;
+  return { actions, hosts, cluster, placement, vipAddress, health, lease, clock, lab, began };
 }
 
 async function beginProbing({ run, drill, ledgerRun }: AttemptContext, placement: Placement): Promise<Probing> {
@@ -155,7 +153,7 @@ function assemble(context: AttemptContext, parts: Parts): AttemptResult {
     controlLimitSeconds: control?.limitSeconds ?? 0,
     probeFailure: probing.probes.failure(),
     unreadMembers: ledger.unread,
-    objections: story.objections,
+    objections: [...story.objections, ...unreadVolumes(probing)],
     backAtEnd: story.backAtEnd,
     healthy: story.health.healthy,
     problems: story.health.problems,
@@ -177,6 +175,11 @@ function assemble(context: AttemptContext, parts: Parts): AttemptResult {
     members: ledger.members,
     marks: story.marks,
   };
+}
+
+function unreadVolumes({ probes }: Probing): readonly string[] {
+  const unread = probes.logs.get('instance-records')?.records?.unread ?? 0;
+  return unread === 0 ? [] : [`the volumes of ${unread} instances could not be read afterwards`];
 }
 
 function measured({ run, drill }: AttemptContext, parts: Parts) {
@@ -201,6 +204,7 @@ function measured({ run, drill }: AttemptContext, parts: Parts) {
       leadsQueue: hits(placement.queueLeader),
       routes: hits(placement.instance?.router),
       carriesInstance: hits(placement.instance?.host),
+      evacuates: drill.evacuates === true,
     },
     limits: limitsOf(drill, { suspectTimeout: run.suspectTimeout, tierSeconds, tolerance: run.tolerance }),
     lostWrites: parts.ledger.lost,

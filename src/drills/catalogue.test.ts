@@ -21,6 +21,7 @@ const ALL = 'http-get token-validate token-issue mariadb-set';
 const READS = 'http-get token-validate token-issue';
 const OUTAGE = 'http-get token-issue mariadb-set';
 const INSTANCE = 'instance-ping http-get';
+const RECORDS = 'instance-ping instance-records http-get token-issue';
 const QUEUE = 'rabbitmq-publish http-get token-issue';
 
 /** name, fault, component, host hit when roles are apart, probes */
@@ -28,9 +29,13 @@ const GOLDEN = [
   ['boots-controller-off', 'host-power-off', undefined, 'ctl3', 'instance-boot instance-ping http-get'],
   ['certificate-expired', 'certificate-expired', 'haproxy', 'ctl1', READS],
   ['clock-jump', 'clock-jump', undefined, 'ctl2', ALL],
-  ['compute-cut-off', 'host-isolated', undefined, 'cmp1', 'instance-ping http-get token-issue'],
-  ['compute-lost', 'host-power-off', undefined, 'cmp1', 'instance-ping http-get token-issue'],
+  ['cluster-split', 'partition', undefined, 'ctl2', ALL],
+  ['compute-and-board-lost', 'host-power-off', undefined, undefined, 'instance-ping http-get token-issue'],
+  ['compute-back-early', 'host-power-off', undefined, 'cmp1', RECORDS],
+  ['compute-cut-off', 'host-isolated', undefined, 'cmp1', RECORDS],
+  ['compute-lost', 'host-power-off', undefined, 'cmp1', RECORDS],
   ['compute-off', 'host-power-off', undefined, 'cmp1', 'instance-ping http-get token-issue'],
+  ['controller-fenced', 'host-power-off', undefined, 'ctl2', ALL],
   ['controller-off', 'host-power-off', undefined, 'ctl2', ALL],
   ['database-vip-moved', 'unit-stopped', 'keepalived', 'ctl3', 'mariadb-set token-issue http-get'],
   ['disk-full', 'disk-full', 'galera', 'ctl2', ALL],
@@ -44,6 +49,7 @@ const GOLDEN = [
   ['gateway-off', 'host-power-off', undefined, 'ctl2', 'instance-ping instance-tcp instance-between'],
   ['haproxy-frozen', 'unit-frozen', 'haproxy', 'ctl1', ALL],
   ['haproxy-killed', 'process-killed', 'haproxy', 'ctl1', ALL],
+  ['hosts-disturbed', 'disturbances', undefined, 'ctl2', OUTAGE],
   ['keepalived-frozen', 'unit-frozen', 'keepalived', 'ctl1', ALL],
   ['keepalived-killed', 'process-killed', 'keepalived', 'ctl1', ALL],
   ['keepalived-stopped', 'unit-stopped', 'keepalived', 'ctl1', ALL],
@@ -67,6 +73,7 @@ const GOLDEN = [
   ['ovs-restarted', 'unit-restarted', 'openvswitch', 'cmp1', INSTANCE],
   ['power-cut-staggered', 'power-cut', undefined, 'ctl3', OUTAGE],
   ['power-cut-total', 'power-cut', undefined, 'ctl1', OUTAGE],
+  ['power-cut-unattended', 'power-cut', undefined, 'ctl1', `${OUTAGE} instance-ping`],
   ['rabbitmq-frozen', 'unit-frozen', 'rabbitmq', 'ctl2', QUEUE],
   ['rabbitmq-killed', 'process-killed', 'rabbitmq', 'ctl2', QUEUE],
   ['rabbitmq-leader-off', 'host-power-off', undefined, 'ctl2', `${QUEUE} mariadb-set`],

@@ -49,6 +49,8 @@ export interface FaultContext {
   readonly hosts: DrillHosts;
   readonly cluster: Cluster;
   readonly placement: Placement;
+  /** The hosts are twins. */
+  readonly lab: boolean;
   /** The VIP that the probes go through. */
   readonly vipAddress: string;
   readonly health: (signal?: AbortSignal) => Promise<HealthState>;
@@ -81,6 +83,8 @@ export interface Drill {
   readonly total?: true;
   /** The cluster itself switches a host off for it, with all that runs there. */
   readonly fences?: true;
+  /** The probed instance is started elsewhere in the usual way, whose time is predicted. */
+  readonly evacuates?: true;
   /** Why twins cannot have it; absent: they can. */
   readonly notOnTwins?: string;
   /** Special cases, asked for as `NAME:CASE`; undefined: there is no such case. */

@@ -6,7 +6,7 @@
 import type { DrillAttempt, DrillReport, DrillResult } from '../model/drill.ts';
 import { HastackError } from '../model/error.ts';
 import { attemptDrill, refused, type AttemptContext, type AttemptResult, type Began } from './attempt.ts';
-import type { Drill } from './drill.ts';
+import { withFencing } from './faults/fenced.ts';
 import { dropQueue, prepareQueue } from './queue-account.ts';
 import { drillHosts, type DrillHosts } from './hosts.ts';
 import { dropLedger, ledgerHosts, prepareLedger } from './ledger.ts';
@@ -21,9 +21,10 @@ export async function runDrills(run: DrillRun): Promise<DrillReport> {
   const results: DrillResult[] = [];
   try {
     const all = async (): Promise<void> => {
-      for (const drill of run.drills) {
+      for (const [index, drill] of run.drills.entries()) {
+        const each = { run, hosts, drill: withFencing(drill, run.cluster), ledgerRun: `${run.runId}-${index + 1}` };
         // oxlint-disable-next-line no-await-in-loop
-        results.push(await runDrill(run, hosts, drill));
+        results.push(await runDrill(each));
       }
     };
     await withLedger(run, hosts, () => withQueue(run, hosts, all));
@@ -95,14 +96,14 @@ async function onAnyMember(members: readonly string[], work: (host: string) => P
   throw failure;
 }
 
-async function runDrill(run: DrillRun, hosts: DrillHosts, drill: Drill): Promise<DrillResult> {
+async function runDrill({ run, hosts, drill, ledgerRun }: AttemptContext): Promise<DrillResult> {
   const name = `drill ${drill.name}`;
   run.emit({ event: 'phase-started', phase: name, title: drill.title });
   const beganMs = run.clock.monotonic();
   const attempts: DrillAttempt[] = [];
   let last: AttemptResult | undefined;
   for (let attempt = 1; attempt <= (run.maxAttempts ?? MAX_ATTEMPTS); attempt += 1) {
-    const context = { run, hosts, drill, ledgerRun: `${run.runId}-${drill.name}-${attempt}` };
+    const context = { run, hosts, drill, ledgerRun: `${ledgerRun}-${attempt}` };
     // oxlint-disable-next-line no-await-in-loop
     last = await attemptOrRefuse(context);
     attempts.push(shortened(last, attempt));

@@ -56,6 +56,16 @@ export function drillHosts(transport: Transport): DrillHosts {
   };
 }
 
+/** For a host that the cluster may have switched off: undefined when it does not answer. */
+export async function unlessOff<T>(asked: Promise<T>): Promise<T | undefined> {
+  try {
+    return await asked;
+  } catch (error) {
+    if (error instanceof HastackError && error.code === 'unreachable') return undefined;
+    throw error;
+  }
+}
+
 /** Runs a script that has to succeed. */
 export async function mustRun(
   hosts: DrillHosts,

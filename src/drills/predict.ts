@@ -31,6 +31,8 @@ export interface PredictedFault {
   readonly routes?: boolean;
   /** The probed instance runs there. */
   readonly carriesInstance?: boolean;
+  /** It is started on another host, as soon as the board of its own has said that it is off. */
+  readonly evacuates?: boolean;
 }
 
 /** Galera, or the one of a pair and the disks below it. */
@@ -44,6 +46,7 @@ const WAY: Readonly<Record<ProbeName, readonly string[]>> = {
   'rabbitmq-publish': ['rabbitmq'],
   'dashboard-session': ['keepalived', 'haproxy', 'horizon', ...DATABASE, 'memcached'],
   'instance-disk': ['ceph-osd'],
+  'instance-records': ['ceph-osd'],
   'instance-ping': ['openvswitch', 'ovn-gateway', 'neutron-l3'],
   'instance-tcp': ['openvswitch', 'ovn-gateway', 'neutron-l3'],
   // They share a network: no router is on their way.
@@ -83,6 +86,7 @@ const MODEL_KIND: Readonly<Record<DrillFaultKind, FaultKind | 'unnoticed' | 'unk
   'resolvers-dead': 'unknown',
   'clock-jump': 'unknown',
   'memory-exhausted': 'unknown',
+  disturbances: 'unknown',
 };
 
 /** undefined: a component on the way is hit and states nothing, so nothing is known. */
@@ -90,9 +94,12 @@ export function predict(rules: FailureRules, fault: PredictedFault, probe: Probe
   const kind = MODEL_KIND[fault.kind];
   if (kind === 'unnoticed' || probe === 'control') return NO_TIME;
   if (kind === 'unknown' || WAY[probe].length === 0) return undefined;
-  // It is away until its host is back, which is no time of the model.
-  if (probe.startsWith('instance-') && fault.carriesInstance === true && fault.component === undefined)
-    return undefined;
+  if (probe.startsWith('instance-') && fault.carriesInstance === true && fault.component === undefined) {
+    // Unless it is started elsewhere it is away until its host is back, which is no time of the model.
+    const elsewhere =
+      fault.evacuates === true && probe === 'instance-ping' && interruptionBy(rules, 'instance-ha', kind);
+    return elsewhere ? sumOf(elsewhere) : undefined;
+  }
   let total = NO_TIME;
   for (const component of WAY[probe]) {
     const hosts = rules.get(component)?.hosts;

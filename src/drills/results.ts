@@ -94,6 +94,7 @@ function phases(
 function writeFigures(probe: ProbeName, log: ProbeLog, lostRows: number) {
   const written = { acknowledgedWrites: log.acknowledged.length, unknownWrites: log.unknown.length };
   if (probe === 'mariadb-set') return { ...written, lostWrites: lostRows, staleReads: log.staleReads };
+  if (log.records !== undefined) return { acknowledgedWrites: log.records.acknowledged, lostWrites: log.records.lost };
   if (probe !== 'rabbitmq-publish') return {};
   return { ...written, lostWrites: log.lostMessages ?? 0, duplicates: log.duplicates ?? 0 };
 }

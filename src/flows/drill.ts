@@ -4,7 +4,7 @@ import { allPassed, runDrills } from '../drills/engine.ts';
 import { historyEntries, withHistory, type HistoryEntry } from '../drills/history.ts';
 import { htmlReport } from '../drills/report/html.ts';
 import { sha256Hex } from '../lib/hash.ts';
-import type { DrillReport } from '../model/drill.ts';
+import type { DrillReport, ProbeName } from '../model/drill.ts';
 import { HastackError } from '../model/error.ts';
 import type { Bench } from '../operations/verify/bench.ts';
 import { withCloudUser } from '../phases/cloud-user.ts';
@@ -46,13 +46,12 @@ export async function drillFlow(input: RunInput, options: DrillOptions): Promise
 
 async function measure(run: Run, options: DrillOptions): Promise<DrillReport> {
   const wanted = new Set(options.drills.flatMap(({ probes }) => probes));
-  const writes = wanted.has('instance-disk');
   const { image } = options;
   const instance = [...wanted].some((probe) => probe.startsWith('instance-'));
   if (!instance || image === undefined) return measureWith(run, options);
   const { report, leftBehind } = await withCloudUser(run, { image, clean: false }, async ({ bench, sweep }) => {
     try {
-      const measured = await measureWith(run, options, await instanceIfAny(run, bench, writes));
+      const measured = await measureWith(run, options, await instanceIfAny(run, bench, wanted));
       return { report: measured, leftBehind: await sweep() };
     } catch (error) {
       await sweep();
@@ -64,9 +63,13 @@ async function measure(run: Run, options: DrillOptions): Promise<DrillReport> {
 }
 
 /** Without one the drills of instances are refused, and the others are made. */
-async function instanceIfAny(run: Run, bench: Bench, volume: boolean): Promise<ProbedInstance | undefined> {
+async function instanceIfAny(
+  run: Run,
+  bench: Bench,
+  probes: ReadonlySet<ProbeName>,
+): Promise<ProbedInstance | undefined> {
   try {
-    return await probedInstance(run, bench, volume);
+    return await probedInstance(run, bench, probes);
   } catch (error) {
     if (!(error instanceof HastackError) || error.code !== 'refused') throw error;
     run.engine.emit({ event: 'warning', message: error.message });

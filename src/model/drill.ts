@@ -39,6 +39,7 @@ export const DRILL_FAULTS = [
   'resolvers-dead',
   'clock-jump',
   'memory-exhausted',
+  'disturbances',
 ] as const;
 export type DrillFaultKind = (typeof DRILL_FAULTS)[number];
 
@@ -52,6 +53,7 @@ export const PROBE_NAMES = [
   'instance-tcp',
   'instance-between',
   'instance-disk',
+  'instance-records',
   'instance-boot',
   'dashboard-session',
   'control',

@@ -4,12 +4,15 @@ import type { ProbeTargets } from '../drills/probes/config.ts';
 import { HastackError } from '../model/error.ts';
 import { PERIOD_MS } from '../drills/probes/config.ts';
 import { pingForEver } from '../drills/probes/instance-pings.ts';
+import { readRecords, writeRecords } from '../drills/probes/volume-records.ts';
+import type { ProbeName } from '../model/drill.ts';
 import { need, userLogin } from '../operations/verify/bench.ts';
 import type { Bench } from '../operations/verify/bench.ts';
 import { takeSteps } from '../operations/verify/engine.ts';
 import { VERIFY_STEPS } from '../operations/verify/steps.ts';
 import { COMPUTE_VERSION } from '../operations/verify/steps/instances.ts';
-import { onFirst, onInstance, outsideStep } from '../operations/verify/steps/reach.ts';
+import { neighboursStep } from '../operations/verify/steps/neighbours.ts';
+import { commandAt, onInstance, outsideStep } from '../operations/verify/steps/reach.ts';
 import { attachStep, volumeStep } from '../operations/verify/steps/volume.ts';
 import { sh } from '../remote/shell.ts';
 import { trustOf } from './administrator.ts';
@@ -29,11 +32,16 @@ const ASK_FOR_LEASE = [
   'udhcpc -i "$card" -n -q -t 5 -T 2 -s /bin/true 2>&1',
 ].join('\n');
 
-/** `volume`: with one, for probes that write to it. */
-export async function probedInstance(run: Run, bench: Bench, volume: boolean): Promise<ProbedInstance> {
+/** With what these probes need of it. */
+export async function probedInstance(run: Run, bench: Bench, probes: ReadonlySet<ProbeName>): Promise<ProbedInstance> {
   const { emit, signal } = run.engine;
   const upToReached = VERIFY_STEPS.slice(0, VERIFY_STEPS.indexOf(outsideStep) + 1);
-  const wanted = volume ? [...upToReached, volumeStep, attachStep] : upToReached;
+  const records = probes.has('instance-records') && bench.settings.services.has('cinder');
+  const wanted = [
+    ...upToReached,
+    ...(records || probes.has('instance-disk') ? [volumeStep, attachStep] : []),
+    ...(records ? [neighboursStep] : []),
+  ];
   const { steps, skipped } = await takeSteps({ bench, steps: wanted, emit, signal });
   signal?.throwIfAborted();
   const missed = [
@@ -50,13 +58,20 @@ export async function probedInstance(run: Run, bench: Bench, volume: boolean): P
 }
 
 function reachedBy(run: Run, bench: Bench): ProbedInstance['reached'] {
-  const { floatingAddress = '', volume } = bench.made;
+  const { floatingAddress = '', volume, neighbours } = bench.made;
   const disk = volume?.disk ?? '';
   const [, other] = need(bench, 'instances');
   return {
     floatingAddress,
-    writes: disk === '' ? undefined : onFirst(bench, writeForEver(disk)),
-    pings: onFirst(bench, pingForEver(other?.fixedAddress ?? '', PERIOD_MS['instance-between'])),
+    writes: disk === '' ? undefined : commandAt(bench, floatingAddress, writeForEver(disk)),
+    recorders:
+      neighbours &&
+      ((tag) =>
+        [floatingAddress, ...neighbours].map((address) => ({
+          writes: commandAt(bench, address, writeRecords(`/dev/${disk}`, tag)),
+          reads: commandAt(bench, address, readRecords(`/dev/${disk}`, tag)),
+        }))),
+    pings: commandAt(bench, floatingAddress, pingForEver(other?.fixedAddress ?? '', PERIOD_MS['instance-between'])),
     booted: {
       login: userLogin(bench),
       name: bench.name('boot'),

@@ -88,11 +88,21 @@ describe('campaign', () => {
     expect(out).toContain('0 runs, 3 discarded');
   });
 
+  it('keeps a line for each of the runs that one command has made', async () => {
+    const { drills } = JSON.parse(drill({ verdict: 'pass', reason: '', seconds: 2 })) as {
+      readonly drills: readonly object[];
+    };
+    answer([JSON.stringify({ drills: [...drills, ...drills] }), 5]);
+    const { code, out } = await campaign('--runs', '3', '--together', '2');
+    expect(out).toContain('n 3, median 2.000 s, worst 5.000 s');
+    expect(code).toBe(0);
+  });
+
   it('takes every order, pause and way once, and goes on where it was', async () => {
     writeFileSync(join(root, 'two.yaml'), 'hosts: { a: {}, b: {} }');
     answer([1, drill({ verdict: 'inconclusive', reason: 'held up', seconds: 9 }), 2, 3, 4, 5, 6, 7, 8]);
     const { code } = await campaign('--orders', '--spec', 'two.yaml');
-    const lines = readFileSync(join(root, 'campaigns/vip-orders.jsonl'), 'utf8').trim().split('\n');
+    const lines = readFileSync(join(root, 'campaigns/two/vip-orders.jsonl'), 'utf8').trim().split('\n');
     const cases = lines.map((line) => (JSON.parse(line) as { readonly case: string }).case);
     expect([code, cases.length, new Set(cases).size]).toEqual([0, 9, 8]);
     expect(cases.slice(0, 3)).toEqual(['vip:a,b:1s', 'vip:a,b:1s:shutdown', 'vip:a,b:1s:shutdown']);

@@ -9,7 +9,8 @@ import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { boardQuestions } from '../pacemaker/fencing.ts';
-import { INSTANCE_HA_PROGRAM } from './program.ts';
+import { failure } from './failure.ts';
+import { INSTANCE_HA_PROGRAM, STATE_FILE } from './program.ts';
 
 const NAME = 'hastack-instance-ha';
 const PROGRAM = '/usr/local/lib/hastack/instance-ha';
@@ -27,7 +28,7 @@ export default component({
       name: 'instances of lost hosts run elsewhere',
       // Only where it acts there is a recent state.
       script: `python3 -c 'import json, sys, time
-try: state = json.load(open("/run/${NAME}.json"))
+try: state = json.load(open("${STATE_FILE}"))
 except FileNotFoundError: sys.exit(0)
 if time.time() - state["at"] > 120: sys.exit(0)
 for each in state["left"]: print(each["host"], each["name"], "stays:", each["why"])
@@ -37,7 +38,7 @@ sys.exit(1 if state["lost"] else 0)'`,
     {
       name: 'the fullest compute host may die: its instances fit on the others',
       script: `python3 -c 'import json, sys, time
-try: state = json.load(open("/run/${NAME}.json"))
+try: state = json.load(open("${STATE_FILE}"))
 except FileNotFoundError: sys.exit(0)
 room = state.get("room")
 if time.time() - state["at"] > 120 or not room: sys.exit(0)
@@ -45,8 +46,7 @@ print(room["host"], "runs", room["instances"], "instances;", room["homeless"], "
 sys.exit(1 if room["homeless"] else 0)'`,
     },
   ],
-  // Told by the rule of instances in simulate/: it needs Pacemaker, boards and room.
-  failure: () => [],
+  failure,
 });
 
 function resources(ctx: HostContext): readonly Resource[] {

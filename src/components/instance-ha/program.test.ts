@@ -19,6 +19,7 @@ function server(id: string, other: Readonly<Record<string, unknown>> = {}): Read
     id,
     name: id,
     status: 'ACTIVE',
+    'OS-EXT-STS:vm_state': 'active',
     'OS-EXT-STS:task_state': null,
     created: `2026-01-01T00:00:0${id.length}Z`,
     image: { id: 'i' },
@@ -55,7 +56,12 @@ describe('a compute host', () => {
     ],
     ['that is off with most others is switched on, and nothing moves', service(null), true, true, true, 'power_on'],
   ])('%s', (_title, known, isFenced, tooMany, left, step) => {
-    expect(call('host_steps', 'cmp1', known, isFenced, tooMany, left)).toBe(step);
+    expect(call('host_steps', known, isFenced, tooMany, left ? [server('a')] : [])).toBe(step);
+  });
+
+  it('that somebody has switched on starts nothing while an instance of it is on its way', () => {
+    const onItsWay = server('a', { 'OS-EXT-STS:task_state': 'rebuild_spawning' });
+    expect(call('host_steps', service(MOVING), false, false, [onItsWay, server('b')])).toBeNull();
   });
 });
 
@@ -79,6 +85,13 @@ describe('the instances of a lost host', () => {
     expect(moves([server('a', { status: 'REBUILD', 'OS-EXT-STS:task_state': 'rebuilding' })])).toEqual([[], 1]);
   });
 
+  it('start elsewhere also when their owner has asked the dead host for a reboot', () => {
+    expect(moves([server('a', { status: 'HARD_REBOOT', 'OS-EXT-STS:task_state': 'rebooting_hard' })])).toEqual([
+      ['a'],
+      1,
+    ]);
+  });
+
   it('are tried again after a while when no host had room, not for ever', () => {
     expect(moves([server('a')], 0, { a: [1, 990] })).toEqual([[], 1]);
     expect(moves([server('a')], 0, { a: [1, 960] })).toEqual([['a'], 1]);
@@ -88,11 +101,22 @@ describe('the instances of a lost host', () => {
   it.each([
     ['its owner does not want it', { metadata: { HA_Enabled: 'False' } }, {}, 'its owner says so (HA_Enabled)'],
     ['it is an amphora', { name: 'amphora-12' }, {}, 'Octavia replaces it'],
-    ['it is paused', { status: 'PAUSED' }, {}, 'Nova cannot start an instance elsewhere that is PAUSED'],
+    [
+      'it is paused',
+      { status: 'PAUSED', 'OS-EXT-STS:vm_state': 'paused' },
+      {},
+      'Nova cannot start an instance elsewhere that is PAUSED',
+    ],
     ['its disk is gone with the host', {}, { sharedDisks: false }, 'its disk is on the lost host'],
     ['its disk is gone, and the spec wants it anew', {}, { sharedDisks: false, rebuild: true }, null],
     ['its disk is a volume', { image: '' }, { sharedDisks: false }, null],
-    ['it was shut down', { status: 'SHUTOFF' }, {}, null],
+    ['it was shut down', { status: 'SHUTOFF', 'OS-EXT-STS:vm_state': 'stopped' }, {}, null],
+    [
+      'it may have arrived elsewhere',
+      { 'OS-EXT-STS:task_state': 'migrating' },
+      {},
+      'Nova was at work on it: migrating',
+    ],
   ])('stay when %s', (_title, other, config, why) => {
     expect(call('why_left', server('a', other), { ...CONFIG, ...config })).toBe(why);
   });
@@ -142,14 +166,14 @@ class Placement:
 class Compute:
     def json(self): return {"services": [], "hypervisors": [{"id": "1", "state": "up", "status": "enabled", "service": {"host": "cmp1"}}]}
     def get(self, path): return self
-scope.update(STATE=state, is_deciding=lambda host: True, remote_nodes=lambda: (set(), set()), api=lambda version=None, service="compute": Placement() if service == "placement" else Compute())
+scope.update(STATE=state, is_deciding=lambda host: True, fenced_remotes=set, online=lambda kind: set(), api=lambda version=None, service="compute": Placement() if service == "placement" else Compute())
 scope["Keeper"]({"host": "ctl1", "atOnce": 5, "boards": {}}).look()
 print(json.dumps(json.load(open(state))["room"]))`;
   const output = execFileSync('python3', ['-c', script, INSTANCE_HA_PROGRAM]).toString();
   expect(output).toMatch(/cannot be told: OSError no answer\n\{\}\n$/);
 });
 
-it('instances of a host that was found off are started elsewhere at the same look', () => {
+it('instances of a host that was found off are started elsewhere at the same look, however often it was lost before', () => {
   const script = `
 import json, sys
 scope = {"__name__": "program"}
@@ -161,15 +185,17 @@ class Answer:
     def json(self): return self.body
 class Compute:
     def get(self, path):
-        return Answer({"servers": [] if "REBUILD" in path else json.loads(sys.argv[2])})
+        return Answer({"servers": json.loads(sys.argv[2])})
     def put(self, path, json): calls.append(sorted(json))
     def post(self, path, json, raise_exc):
         calls.append(path)
         return Answer({})
-scope.update(is_deciding=lambda host: True, remote_nodes=lambda: ({"cmp1"}, set()), api=lambda *_, **__: Compute(), say=lambda *_: None)
+scope.update(is_deciding=lambda host: True, fenced_remotes=lambda: {"cmp1"}, api=lambda *_, **__: Compute(), say=lambda *_: None)
 keeper = scope["Keeper"]({"host": "ctl1", "atOnce": 5, "boards": {}, "sharedDisks": True})
 service = {"id": "s", "status": "enabled", "disabled_reason": None, "forced_down": False, "state": "up"}
-keeper.handle("cmp1", service, True, False, [])
+for _ in range(12):
+    calls.clear()
+    keeper.handle("cmp1", service, True, False, [])
 print(json.dumps(calls))`;
   const output = execFileSync('python3', ['-c', script, INSTANCE_HA_PROGRAM, JSON.stringify([server('a')])]);
   expect(JSON.parse(output.toString())).toEqual([['forced_down'], ['disabled_reason', 'status'], '/servers/a/action']);

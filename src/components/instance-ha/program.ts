@@ -11,6 +11,7 @@
 // started elsewhere.
 // Sources: Compute API v2.1, "evacuate", "Update Compute Service"; Pacemaker 3.0, controld_fencing.c (node_fenced).
 import { NOVA_API } from '../nova/python-api.ts';
+import { DECISIONS } from './decisions.ts';
 import { MEMBERS } from './members.ts';
 import { SILENCE } from './silence.ts';
 
@@ -24,6 +25,9 @@ const MICROVERSION = '2.87';
 export const MOVING = 'hastack: host lost, its instances are being started elsewhere';
 const MOVED = 'hastack: host lost, its instances were started elsewhere';
 
+/** What it has seen last, on the host where it acts. */
+export const STATE_FILE = '/run/hastack-instance-ha.json';
+
 export const INSTANCE_HA_PROGRAM = String.raw`#!/usr/bin/python3
 # Written by hastack; local changes are overwritten.
 import json
@@ -36,21 +40,19 @@ import time
 import xml.etree.ElementTree as ElementTree
 
 CONFIG = "/etc/hastack/instance-ha.json"
-STATE = "/run/hastack-instance-ha.json"
+STATE = "${STATE_FILE}"
 MOVING = "${MOVING}"
 MOVED = "${MOVED}"
 BEFORE = "; disabled before: "
 LOOK_EVERY = 2
-# Seconds until an instance that no host had room for is tried again, and how often.
-TRY_AGAIN = 30
+# The cluster reckons its whole state anew to say who is there.
+CONNECTED_EVERY = 15
 # Seconds between two looks at the room that is left.
 ROOM_EVERY = 60
-TRIES = 10
 # Seconds for which a member of the cluster stays off while Nova does not answer.
 GIVE_UP_AFTER = 600
 # Exit status of cibadmin where nothing matches.
 NO_MATCH = 105
-CAN_MOVE = ("ACTIVE", "SHUTOFF", "ERROR")
 
 
 def say(*words):
@@ -58,84 +60,7 @@ def say(*words):
 
 
 # What to do, from what is known. Pure.
-
-
-def priority(server):
-    """Its owner says what comes first: the higher the number, the earlier. 0 unless given."""
-    try:
-        return int(server["metadata"].get("HA_Priority", 0))
-    except ValueError:
-        return 0
-
-
-def why_left(server, config):
-    """Why an instance stays with its host, or None."""
-    if str(server["metadata"].get("HA_Enabled", "true")).lower() in ("false", "no", "0"):
-        return "its owner says so (HA_Enabled)"
-    if server["name"].startswith("amphora-"):
-        return "Octavia replaces it"
-    if server["status"] not in CAN_MOVE:
-        return "Nova cannot start an instance elsewhere that is " + server["status"]
-    if server["image"] and not config["sharedDisks"] and not config["rebuild"]:
-        return "its disk is on the lost host"
-    return None
-
-
-def is_moving(server):
-    return server["status"] == "REBUILD" or server["OS-EXT-STS:task_state"] is not None
-
-
-def next_moves(servers, moving, tried, now, config):
-    """Of the instances of a lost host: those that are started elsewhere now, and all that the host waits for."""
-    waiting = [
-        server
-        for server in servers
-        if is_moving(server) or (why_left(server, config) is None and tried.get(server["id"], (0, 0))[0] < TRIES)
-    ]
-    ready = [
-        server
-        for server in waiting
-        if not is_moving(server) and now - tried.get(server["id"], (0, now - TRY_AGAIN))[1] >= TRY_AGAIN
-    ]
-    ready.sort(key=lambda server: (-priority(server), server["created"], server["id"]))
-    return ready[: max(0, config["atOnce"] - moving)], waiting
-
-
-def host_steps(host, service, is_fenced, too_many, left_to_move):
-    """The next step for a compute host: force_down, move, release, force_up, enable, power_on, or nothing."""
-    reason = service["disabled_reason"] or ""
-    if reason.startswith(MOVING):
-        if not is_fenced:
-            # Somebody has switched it on. What was not moved yet starts there.
-            return "release"
-        return "move" if left_to_move else "release"
-    if reason.startswith(MOVED):
-        if is_fenced:
-            return None
-        return "force_up" if service["forced_down"] else "enable" if service["state"] == "up" else None
-    if not is_fenced:
-        return None
-    if too_many:
-        return "power_on"
-    # Also one that is forced down already: whoever did it may have been killed right after.
-    return "force_down"
-
-
-def homeless(servers, free):
-    """Of the instances of a host, those that would find no room on the others; free: what each has left, by resource."""
-    free = [dict(each) for each in free]
-    left = []
-    for server in sorted(servers, key=lambda server: -server["flavor"]["ram"]):
-        needs = {"MEMORY_MB": server["flavor"]["ram"], "VCPU": server["flavor"]["vcpus"]}
-        fitting = [each for each in free if all(each[kind] >= count for kind, count in needs.items())]
-        if not fitting:
-            left.append(server)
-            continue
-        tightest = min(fitting, key=lambda each: each["MEMORY_MB"])
-        for kind, count in needs.items():
-            tightest[kind] -= count
-    return left
-
+${DECISIONS}
 
 # The cluster.
 
@@ -151,16 +76,14 @@ def is_deciding(host):
     return command("crmadmin", "--quiet", "--dc_lookup").stdout.strip() == host
 
 
-def remote_nodes():
-    """The compute hosts that are known to be off, and those that the cluster has a connection to."""
+def fenced_remotes():
     found = command("cibadmin", "--query", "--no-children", "--xpath", "//node_state[@remote_node='true']")
     if found.returncode == NO_MATCH:
-        return set(), set()
+        return set()
     # Silence must not read as "none is off": a host that is being emptied would be let go.
     found.check_returncode()
     states = ElementTree.fromstring(found.stdout).iter("node_state")
-    fenced = {each.get("uname") for each in states if int(each.get("node_fenced", "0")) > 0}
-    return fenced, online("remote") - fenced
+    return {each.get("uname") for each in states if int(each.get("node_fenced", "0")) > 0}
 
 
 def online(kind):
@@ -226,9 +149,12 @@ class Keeper:
         self.silence = Silence(config["boards"])
         self.members = {host for host, board in config["boards"].items() if board.get("isMember")}
         self.off_since = {}
+        self.connected_known = -CONNECTED_EVERY
         self.room = {}
         self.room_known = -ROOM_EVERY
+        # By lost host: how often each of its instances was tried, and how many are on their way.
         self.tried = {}
+        self.moving = {}
         self.said = set()
         self.switched_on = {}
 
@@ -237,17 +163,17 @@ class Keeper:
             self.said.add(words)
             say(*words)
 
-    def hosts(self):
-        """Those that are known to be off, and those that the cluster has a connection to."""
+    def fenced(self):
+        """The compute hosts that are known to be off."""
         boards = self.config["boards"]
-        fenced, connected = remote_nodes()
+        fenced = fenced_remotes()
         # By its watchdog a host is off for a moment only. One that answers again starts what was not moved yet.
         back = self.silence.answering(host for host in fenced if boards.get(host, {}).get("watchdog"))
         away = {
             host for host in members_away(self.members)
             if is_fencing_new(host, last_fencing(host)) and says_off(boards[host])
         }
-        return (fenced - back) | away, connected
+        return (fenced - back) | away
 
     def without_nova(self):
         """The cluster misses a member for more than its instances. It is switched on after a while; they wait for Nova there."""
@@ -260,15 +186,20 @@ class Keeper:
         if not is_deciding(self.config["host"]):
             self.silence.connected = set()
             return
-        fenced, self.silence.connected = self.hosts()
+        fenced = self.fenced()
+        if time.monotonic() - self.connected_known >= CONNECTED_EVERY:
+            self.connected_known = time.monotonic()
+            self.silence.connected = online("remote")
+        self.silence.connected = self.silence.connected - fenced
         self.off_since = {host: self.off_since.get(host, time.monotonic()) for host in fenced}
         services = services_of(self.compute)
         lost = sorted(fenced & services.keys())
         too_many = len(lost) * 2 > len(services)
         left = []
         for host, service in sorted(services.items()):
-            ours = (service["disabled_reason"] or "").startswith(MOVING)
-            servers = servers_where(self.compute, "host=" + host) if ours and host in fenced else []
+            reason = service["disabled_reason"] or ""
+            ours = reason.startswith(MOVING) or (reason.startswith(MOVED) and host in fenced)
+            servers = servers_where(self.compute, "host=" + host) if ours else []
             left += self.handle(host, service, host in fenced, too_many, servers)
         # It takes a while where there are many hosts, and one that is silent may be lost.
         if not lost and not self.silence.looks and time.monotonic() - self.room_known >= ROOM_EVERY:
@@ -300,11 +231,13 @@ class Keeper:
         return {"host": fullest, "instances": len(servers), "homeless": len(left), "memory": memory}
 
     def handle(self, host, service, is_fenced, too_many, servers):
-        moving = len(servers_where(self.compute, "status=REBUILD")) if servers else 0
-        moves, waiting = next_moves(servers, moving, self.tried, time.monotonic(), self.config)
-        step = host_steps(host, service, is_fenced, too_many, waiting)
+        self.moving[host] = sum(map(is_moving, servers))
+        tried = self.tried.setdefault(host, {})
+        moves, waiting = next_moves(servers, sum(self.moving.values()), tried, time.monotonic(), self.config)
+        step = host_steps(service, is_fenced, too_many, waiting)
         if step == "force_down":
             say(host, "is lost and switched off")
+            tried.clear()
             # In this order: Nova waits for a host that it is told to disable.
             set_service(self.compute, service, forced_down=True)
             before = BEFORE + (service["disabled_reason"] or "") if service["status"] == "disabled" else ""
@@ -345,11 +278,12 @@ class Keeper:
         ]
 
     def move(self, host, server):
-        tries = self.tried.get(server["id"], (0, 0))[0]
-        self.tried[server["id"]] = (tries + 1, time.monotonic())
         # Asked again for each: somebody may have switched it on a moment ago.
-        if not is_deciding(self.config["host"]) or host not in self.hosts()[0]:
+        if not is_deciding(self.config["host"]) or host not in self.fenced():
             return
+        tries = self.tried[host].get(server["id"], (0, 0))[0]
+        self.tried[host][server["id"]] = (tries + 1, time.monotonic())
+        self.moving[host] += 1
         answer = self.compute.post(
             "/servers/" + server["id"] + "/action", json={"evacuate": {}}, raise_exc=False
         )

@@ -32,8 +32,8 @@ print(json.dumps(asked))`);
   });
 
   it('is not asked for ever about one that answers no ping', () => {
-    const looks = asked(Array.from({ length: 20 }, () => [1])) as readonly (readonly string[])[];
-    expect(looks.flat()).toHaveLength(10);
+    const looks = asked(Array.from({ length: 40 }, () => [1])) as readonly (readonly string[])[];
+    expect(looks.flat()).toHaveLength(20);
   });
 
   it('is none of many that are silent: that is the network, or the power of all', () => {
@@ -83,7 +83,7 @@ says = {
     "crm_mon": "<pacemaker-result><nodes>" + node % ("cmp1", "remote", "false") + node % ("cmp2", "remote", "true")
         + node % ("cmp3", "remote", "false") + node % ("ctl1", "member", "true") + "</nodes></pacemaker-result>"}
 scope["command"] = lambda *words: type("done", (), {"returncode": 0, "stdout": says[words[0]], "check_returncode": lambda self: None})()
-print(json.dumps([sorted(each) for each in scope["remote_nodes"]()]))`);
+print(json.dumps([sorted(scope["fenced_remotes"]()), sorted(scope["online"]("remote"))]))`);
   expect(found).toEqual([['cmp1'], ['cmp2']]);
 });
 
@@ -91,11 +91,11 @@ it('a host that was off by its watchdog only, and answers again, keeps its insta
   const fenced = python(`
 scope.update(
     api=lambda *_, **__: None,
-    remote_nodes=lambda: ({"cmp1", "cmp2", "cmp3"}, set()),
+    fenced_remotes=lambda: {"cmp1", "cmp2", "cmp3"},
     silent=lambda addresses: {"10.0.0.3"} & set(addresses))
 boards = {f"cmp{n}": {"address": f"10.0.0.{n}", "watchdog": n > 1} for n in (1, 2, 3)}
 keeper = scope["Keeper"]({"boards": boards})
-print(json.dumps(sorted(keeper.hosts()[0])))`);
+print(json.dumps(sorted(keeper.fenced())))`);
   // The board of cmp1 has said that it is off: that needs no second proof.
   expect(fenced).toEqual(['cmp1', 'cmp3']);
 });
@@ -114,9 +114,9 @@ def command(*words, timeout=20):
         "stonith_admin": ${JSON.stringify(events)},
         "crm_attribute": "${seen}\\n"}[words[0]]
     return type("done", (), {"returncode": 0, "stdout": says, "check_returncode": lambda self: None})()
-scope.update(api=lambda *_, **__: None, remote_nodes=lambda: (set(), set()), command=command)
+scope.update(api=lambda *_, **__: None, fenced_remotes=set, command=command)
 board = {"isMember": True, "agent": sys.executable, "input": "import sys; sys.exit(${board})"}
-print(json.dumps(sorted(scope["Keeper"]({"boards": {"ctl1": board, "ctl2": board}}).hosts()[0])))`);
+print(json.dumps(sorted(scope["Keeper"]({"boards": {"ctl1": board, "ctl2": board}}).fenced())))`);
 
   const NOW = event('off', '2026-01-02 10:00:00Z');
 

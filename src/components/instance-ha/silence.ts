@@ -6,7 +6,7 @@
 // Manuals: FenceAgentAPI (status: 0 on, 2 off); stonith_admin(8); RFC 792, "Echo or Echo Reply Message"
 export const SILENCE = String.raw`
 # Looks in a row at which a host is silent, while its board is asked. One ping may be lost; after so many it is not for its power.
-ASK_BOARD = range(2, 12)
+ASK_BOARD = range(2, 22)
 IS_OFF = 2
 ECHO_REPLY = 0
 WRITTEN_DOWN = 10
@@ -83,7 +83,8 @@ class Silence:
                 self.look(self.connected)
             except Exception as error:  # Pacemaker finds them too, later.
                 say("silent hosts are not looked for:", type(error).__name__, error)
-            time.sleep(1)
+            # For one that is silent the look has waited.
+            time.sleep(0.1 if self.looks else 1)
 
     def answering(self, hosts):
         names = {self.boards[host]["address"]: host for host in hosts}

@@ -4,7 +4,7 @@ import type { ClusterContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
-import { TO_BOOT } from '../../simulate/rules/instances.ts';
+import { TO_BOOT } from '../oslo/to-boot.ts';
 import { silentServer } from '../oslo/balancer.ts';
 import { apiRule, workerRule } from '../oslo/failure.ts';
 import { apiEndpoint, consoleEndpoint, metadataEndpoint } from './endpoints.ts';

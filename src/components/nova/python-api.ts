@@ -12,7 +12,8 @@ def api(version=None, service="compute", config="/etc/nova/nova.conf"):
     conf.register_opt(cfg.StrOpt("region_name"), group=group)
     conf(["--config-file=" + config], project="nova")
     auth = loading.load_auth_from_conf_options(conf, group)
-    session = loading.load_session_from_conf_options(conf, group, auth=auth)
+    # A host that dies in the middle of its answer says nothing any more. Nova itself waits a minute for one.
+    session = loading.load_session_from_conf_options(conf, group, auth=auth, timeout=90)
     return adapter.Adapter(
         session,
         service_type=service,

@@ -14,6 +14,9 @@ import { pairs } from '../../resources/pacemaker.ts';
 export const AUTHKEY = 'pacemaker/authkey';
 export const REMOTE_KEY = '/etc/pacemaker/authkey';
 export const REMOTE_PORT = 3121;
+/** Seconds. */
+export const LOOK_EVERY = 5;
+export const LOST_AFTER = 20;
 
 /** Compute hosts; one that is a member of the cluster is watched as that. */
 export function remoteHosts(cluster: Cluster): readonly Host[] {
@@ -36,7 +39,12 @@ export function remoteNodes(ctx: ClusterContext, fenced: ReadonlySet<string>): r
         ),
         markup('operations', {}, [
           markup('op', { id: `${name}-start`, name: 'start', interval: '0s', timeout: '15s' }),
-          markup('op', { id: `${name}-monitor`, name: 'monitor', interval: '5s', timeout: '20s' }),
+          markup('op', {
+            id: `${name}-monitor`,
+            name: 'monitor',
+            interval: `${LOOK_EVERY}s`,
+            timeout: `${LOST_AFTER}s`,
+          }),
         ]),
       ]),
     );

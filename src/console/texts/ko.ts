@@ -363,6 +363,7 @@ export const KO: Texts = {
       'instance-tcp': '인스턴스 연결이 멈춘 시간',
       'instance-between': '인스턴스끼리 닿지 않은 시간',
       'instance-disk': '인스턴스가 디스크에 쓰지 못한 시간',
+      'instance-records': '서버의 마지막 인스턴스가 멈춘 시간',
       'instance-boot': '인스턴스를 시작할 수 없었던 시간',
       'dashboard-session': '대시보드를 쓸 수 없었던 시간',
       control: '측정하는 컴퓨터가 멈춘 시간',

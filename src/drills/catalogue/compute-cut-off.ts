@@ -10,13 +10,19 @@ const drill: Drill = {
     'Cuts the host of an instance off from everything but ssh: it must be switched off before the instance runs on another host.',
   fault: 'host-isolated',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
-  probes: ['instance-ping', 'http-get', 'token-issue'],
+  probes: ['instance-ping', 'instance-records', 'http-get', 'token-issue'],
   target: ({ instance, hosts }) =>
     instance === undefined || hosts.includes(instance.host) ? undefined : instance.host,
   wants: 'the host of an instance, and no controller',
   makeFault: ({ actions, hosts, cluster }, host) => cutOffHost(actions, { hosts, cluster, host }),
   // Pacemaker waits 20 s for a host that may be busy.
-  limits: () => ({ 'instance-ping': { median: 90, worst: 150 }, 'http-get': { median: 1, worst: 1 } }),
+  limits: () => ({
+    'instance-ping': { median: 90, worst: 150 },
+    'instance-records': { median: 180, worst: 180 },
+    'http-get': { median: 1, worst: 1 },
+  }),
+  fences: true,
+  evacuates: true,
   duringFault: ranTwice,
   afterwards: ranTwice,
   // Its instances answer until it is switched off, half a minute later.

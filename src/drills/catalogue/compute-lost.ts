@@ -7,15 +7,20 @@ const drill: Drill = {
   name: 'compute-lost',
   title: 'A compute host is lost, its instances run again elsewhere',
   description:
-    'Cuts the power of the host of an instance and leaves it off: the instance must answer again from another host.',
+    'Cuts the power of a host with five instances that write to their volumes: they must go on from other hosts, with all that they wrote.',
   fault: 'host-power-off',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
-  probes: ['instance-ping', 'http-get', 'token-issue'],
+  probes: ['instance-ping', 'instance-records', 'http-get', 'token-issue'],
   target: ({ instance, hosts }) =>
     instance === undefined || hosts.includes(instance.host) ? undefined : instance.host,
   wants: 'the host of an instance, and no controller',
   makeFault: ({ actions }, host) => powerOff(actions, host),
-  limits: () => ({ 'instance-ping': { median: 60, worst: 120 }, 'http-get': { median: 1, worst: 1 } }),
+  limits: () => ({
+    'instance-ping': { median: 45, worst: 60 },
+    'instance-records': { median: 120, worst: 120 },
+    'http-get': { median: 1, worst: 1 },
+  }),
+  evacuates: true,
   afterwards: ranTwice,
   holdSeconds: 20,
   holdAtMostSeconds: 240,

@@ -2,9 +2,13 @@
 import bootsControllerOff from './boots-controller-off.ts';
 import certificateExpired from './certificate-expired.ts';
 import clockJump from './clock-jump.ts';
+import clusterSplit from './cluster-split.ts';
+import computeAndBoardLost from './compute-and-board-lost.ts';
+import computeBackEarly from './compute-back-early.ts';
 import computeCutOff from './compute-cut-off.ts';
 import computeLost from './compute-lost.ts';
 import computeOff from './compute-off.ts';
+import controllerFenced from './controller-fenced.ts';
 import controllerOff from './controller-off.ts';
 import databaseVipMoved from './database-vip-moved.ts';
 import diskFull from './disk-full.ts';
@@ -18,6 +22,7 @@ import galeraWriterStarved from './galera-writer-starved.ts';
 import gatewayOff from './gateway-off.ts';
 import haproxyFrozen from './haproxy-frozen.ts';
 import haproxyKilled from './haproxy-killed.ts';
+import hostsDisturbed from './hosts-disturbed.ts';
 import keepalivedFrozen from './keepalived-frozen.ts';
 import keepalivedKilled from './keepalived-killed.ts';
 import keepalivedStopped from './keepalived-stopped.ts';
@@ -41,6 +46,7 @@ import ovnLeaderKilled from './ovn-leader-killed.ts';
 import ovsRestarted from './ovs-restarted.ts';
 import powerCutStaggered from './power-cut-staggered.ts';
 import powerCutTotal from './power-cut-total.ts';
+import powerCutUnattended from './power-cut-unattended.ts';
 import rabbitmqFrozen from './rabbitmq-frozen.ts';
 import rabbitmqKilled from './rabbitmq-killed.ts';
 import rabbitmqLeaderOff from './rabbitmq-leader-off.ts';
@@ -59,9 +65,13 @@ export const DRILLS = [
   bootsControllerOff,
   certificateExpired,
   clockJump,
+  clusterSplit,
+  computeAndBoardLost,
+  computeBackEarly,
   computeCutOff,
   computeLost,
   computeOff,
+  controllerFenced,
   controllerOff,
   databaseVipMoved,
   diskFull,
@@ -75,6 +85,7 @@ export const DRILLS = [
   gatewayOff,
   haproxyFrozen,
   haproxyKilled,
+  hostsDisturbed,
   keepalivedFrozen,
   keepalivedKilled,
   keepalivedStopped,
@@ -98,6 +109,7 @@ export const DRILLS = [
   ovsRestarted,
   powerCutStaggered,
   powerCutTotal,
+  powerCutUnattended,
   rabbitmqFrozen,
   rabbitmqKilled,
   rabbitmqLeaderOff,
@@ -117,9 +129,13 @@ export type DrillId =
   | 'boots-controller-off'
   | 'certificate-expired'
   | 'clock-jump'
+  | 'cluster-split'
+  | 'compute-and-board-lost'
+  | 'compute-back-early'
   | 'compute-cut-off'
   | 'compute-lost'
   | 'compute-off'
+  | 'controller-fenced'
   | 'controller-off'
   | 'database-vip-moved'
   | 'disk-full'
@@ -133,6 +149,7 @@ export type DrillId =
   | 'gateway-off'
   | 'haproxy-frozen'
   | 'haproxy-killed'
+  | 'hosts-disturbed'
   | 'keepalived-frozen'
   | 'keepalived-killed'
   | 'keepalived-stopped'
@@ -156,6 +173,7 @@ export type DrillId =
   | 'ovs-restarted'
   | 'power-cut-staggered'
   | 'power-cut-total'
+  | 'power-cut-unattended'
   | 'rabbitmq-frozen'
   | 'rabbitmq-killed'
   | 'rabbitmq-leader-off'

@@ -1,6 +1,6 @@
 // A compute host that lives on, and that nobody but ssh reaches: the cluster must switch it off before it starts its instances
 // elsewhere. What cuts it off is gone when it has started again.
-import { HastackError } from '../../model/error.ts';
+import { unlessOff } from '../hosts.ts';
 import type { Fault, FaultActions } from './fault.ts';
 import { isolateHost } from './network-faults.ts';
 import type { NetworkPlace } from './network-faults.ts';
@@ -15,12 +15,8 @@ export function cutOffHost(actions: FaultActions, place: NetworkPlace): Fault {
     },
     heal: async (signal) => {
       await actions.powerOn(place.host, signal);
-      try {
-        await isolated.heal(signal);
-      } catch (error) {
-        // It was off, and starts. If it was not, its own timer heals it.
-        if (!(error instanceof HastackError && error.code === 'unreachable')) throw error;
-      }
+      // It was off, and starts. If it was not, its own timer heals it.
+      await unlessOff(isolated.heal(signal));
     },
   };
 }

@@ -1,6 +1,6 @@
 // What has to be true while a part is failed, and cannot be seen from outside. undefined: it is; else what is wrong.
 import { raw, sh } from '../../remote/shell.ts';
-import type { DrillHosts } from '../hosts.ts';
+import { unlessOff, type DrillHosts } from '../hosts.ts';
 import { LEDGER_DATABASE } from '../probes/config.ts';
 import type { HealthState } from '../run-types.ts';
 
@@ -8,8 +8,10 @@ import type { HealthState } from '../run-types.ts';
 export async function refusesWrites(hosts: DrillHosts, host: string): Promise<string | undefined> {
   const insert = `INSERT INTO ${LEDGER_DATABASE}.seq (run, n) VALUES ('minority', 1)`;
   // A write that waits for a majority is not acknowledged either.
-  const { code } = await hosts.run(host, sh`timeout 5 mariadb -e ${insert} ${raw('>/dev/null 2>&1')}`, { timeout: 15 });
-  return code === 0 ? `${host} acknowledged a write without a majority` : undefined;
+  const tried = await unlessOff(
+    hosts.run(host, sh`timeout 5 mariadb -e ${insert} ${raw('>/dev/null 2>&1')}`, { timeout: 15 }),
+  );
+  return tried?.code === 0 ? `${host} acknowledged a write without a majority` : undefined;
 }
 
 const ROLE = `sed -n 's/^ *0: .* ro:\\([^/]*\\).*/\\1/p' /proc/drbd`;

@@ -4,7 +4,7 @@
 // the host says about its connections, and the tables let ssh through.
 // Manual: nft(8), ip-link(8), ip-route(8), ss(8)
 import { HastackError } from '../../model/error.ts';
-import type { Cluster } from '../../model/cluster.ts';
+import type { Cluster, Host } from '../../model/cluster.ts';
 import { raw, sh } from '../../remote/shell.ts';
 import type { Fault } from './fault.ts';
 import { guardedFault, type FaultPlace } from './guarded.ts';
@@ -13,9 +13,9 @@ export interface NetworkPlace extends FaultPlace {
   readonly cluster: Cluster;
 }
 
-const TABLE = 'hastack_drill';
+export const TABLE = 'hastack_drill';
 /** Before connection tracking, and so before every table that accepts what is established. */
-const PRIORITY = -350;
+export const PRIORITY = -350;
 
 /** The host loses its interface on a network, with its carrier: whoever watches interfaces notices at once. */
 export function cutNic(place: NetworkPlace, network: string): Fault {
@@ -94,6 +94,19 @@ export function losePackets(place: NetworkPlace, network: string, percent: numbe
     input: [...sshRules(place, 'dport'), `iifname "${device}" ${lost}`],
     output: [...sshRules(place, 'sport'), `oifname "${device}" ${lost}`],
   });
+}
+
+/** The host neither sends to these UDP ports nor hears on them; all else goes on. */
+export function dropPorts(place: NetworkPlace, ports: readonly number[]): Fault {
+  const rules = [`udp dport { ${ports.join(', ')} } drop`];
+  return tableFault(place, { kind: 'partition', target: `host/${place.host}`, input: rules, output: rules });
+}
+
+/** The host does not reach the board of another one. */
+export function loseBoard(place: NetworkPlace, { name, bmc }: Host): Fault {
+  const family = bmc?.address.includes(':') === true ? 'ip6' : 'ip';
+  const output = bmc === undefined ? [] : [`${family} daddr ${bmc.address} th dport ${bmc.port} drop`];
+  return tableFault(place, { kind: 'partition', target: `board/${name}`, input: [], output });
 }
 
 /** Names and time are asked of nobody any more: DNS and NTP go nowhere, also to a resolver on the host itself. */

@@ -1,9 +1,11 @@
-// The power of all hosts is cut, at once or one after the other. No member has a majority any more, so nothing comes back
-// by itself: the hosts are switched on, and recovered as a person would do it.
+// The power of all hosts is cut, at once or one after the other. The hosts are switched on again, and recovered as a
+// person would do it, or left to themselves.
 import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import type { Clock } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
+import type { FaultContext } from '../drill.ts';
 import type { DrillHosts } from '../hosts.ts';
+import { until } from '../quiet.ts';
 import type { Fault, FaultActions } from './fault.ts';
 
 export interface PowerCutPlace {
@@ -13,6 +15,7 @@ export interface PowerCutPlace {
 }
 
 const BOOT_MS = 240_000;
+const UNATTENDED_MS = 600_000;
 /** Booting, and the time that `recover` gives a cluster to be healthy, on a machine that boots all of it. */
 const HEAL_SECONDS = 900;
 
@@ -49,6 +52,15 @@ export function cutAllPower(place: PowerCutPlace, names: readonly string[], oneB
     healSeconds: HEAL_SECONDS,
     restored: async () => false,
   };
+}
+
+/** The same, and nobody does anything but switch them on: it is healed when every health check is green. */
+export function cutUnattended({ actions, health, ...place }: FaultContext, names: readonly string[]): Fault {
+  const recover = async (signal?: AbortSignal): Promise<void> => {
+    const waiting = { clock: place.clock, deadlineMs: UNATTENDED_MS, periodMs: 5000, signal };
+    await until(waiting, async () => (await health(signal)).healthy);
+  };
+  return cutAllPower({ ...place, actions: { ...actions, recover } }, names);
 }
 
 function requireAll(all: readonly string[], names: readonly string[]): void {

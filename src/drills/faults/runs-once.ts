@@ -4,10 +4,9 @@
 // no end; its instances ran at least until the last line of its journal, and that is counted. Instances that were moved while
 // they ran are on two hosts by design, and are left out.
 import { hostsWithRole } from '../../model/cluster.ts';
-import { HastackError } from '../../model/error.ts';
 import type { FaultContext } from '../drill.ts';
 import type { DrillHosts } from '../hosts.ts';
-import { mustRun } from '../hosts.ts';
+import { mustRun, unlessOff } from '../hosts.ts';
 
 /** Seconds since 1970. */
 interface InstanceRun {
@@ -51,12 +50,8 @@ async function runsOn(
   hosts: DrillHosts,
   { host, mayBeOff }: { readonly host: string; readonly mayBeOff: boolean },
 ): Promise<readonly InstanceRun[]> {
-  try {
-    return runsIn(host, await mustRun(hosts, host, { text: ASK }));
-  } catch (error) {
-    if (mayBeOff && error instanceof HastackError && error.code === 'unreachable') return [];
-    throw error;
-  }
+  const asked = mustRun(hosts, host, { text: ASK });
+  return runsIn(host, (await (mayBeOff ? unlessOff(asked) : asked)) ?? '');
 }
 
 interface Boot {

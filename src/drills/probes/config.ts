@@ -7,6 +7,8 @@ import type { MysqlTarget } from '../../net/mysql.ts';
 import type { QueueAdmin } from '../queue-account.ts';
 import type { ProbeName } from '../../model/drill.ts';
 import type { BootedInstance } from './instance-boots.ts';
+import type { RecordCount } from './sample.ts';
+import type { Recorder } from './volume-records.ts';
 
 interface Timing {
   readonly periodMs: number;
@@ -52,6 +54,7 @@ export type ProbeConfig =
   | (HttpTiming & { readonly probe: 'instance-boot'; readonly booted: BootedInstance })
   /** The command says a line for every block that it has written. */
   | (Timing & { readonly probe: 'instance-disk'; readonly command: readonly [string, ...string[]] })
+  | (Timing & { readonly probe: 'instance-records'; readonly recorders: readonly Recorder[] })
   | (Timing & { readonly probe: 'control'; readonly host: string; readonly port: number });
 
 export type ProbeProcessConfig =
@@ -69,6 +72,7 @@ export type ProbeLine =
   | readonly ['stale', number, number]
   /** Messages that were confirmed and never consumed, and those that came more than once. */
   | readonly ['queue', number, number, number]
+  | readonly ['records', number, RecordCount]
   | readonly ['lag', number]
   | readonly ['error', string]
   | readonly ['end'];
@@ -90,6 +94,9 @@ export function describeProbe(config: ProbeConfig): string {
   if (config.probe === 'instance-between') return 'ping one instance from another, on the network they share';
   if (config.probe === 'instance-boot') return 'make an instance, wait until it is active, remove it';
   if (config.probe === 'instance-disk') return 'write to a volume in an instance, past its cache';
+  if (config.probe === 'instance-records') {
+    return `${config.recorders.length} instances write numbered records to their volumes, all of them`;
+  }
   return `UDP echo at ${config.host}:${config.port}, which no fault touches`;
 }
 
@@ -114,6 +121,8 @@ export interface ProbeTargets {
     readonly floatingAddress: string;
     /** Writes to a volume in it, one line per block; absent where it has none. */
     readonly writes?: readonly [string, ...string[]] | undefined;
+    /** It and its neighbours on the same host, for records with this tag; absent where it has none. */
+    readonly recorders?: ((tag: string) => readonly Recorder[]) | undefined;
     /** Pings another instance from it: pingForEver. */
     readonly pings: readonly [string, ...string[]];
     /** More like it. */
@@ -138,6 +147,7 @@ export const PERIOD_MS: Readonly<Record<ProbeName, number>> = {
   'instance-tcp': 500,
   'instance-between': 500,
   'instance-disk': 250,
+  'instance-records': 1000,
   'instance-boot': 30_000,
   'dashboard-session': 1500,
   control: 20,
@@ -186,6 +196,7 @@ export function probeConfigs(targets: ProbeTargets, run: string, queueLeader?: s
     },
     ...queueConfig(targets, run, queueLeader),
     ...instanceConfig(targets),
+    ...recordsConfig(targets, run),
     ...dashboardConfig(targets),
   ];
   return all;
@@ -234,6 +245,12 @@ function instanceConfig({ instance }: ProbeTargets): readonly ProbeConfig[] {
           } as const,
         ]),
   ];
+}
+
+function recordsConfig({ instance }: ProbeTargets, run: string): readonly ProbeConfig[] {
+  const recorders = instance?.recorders?.(run.replaceAll(/\W/g, ''));
+  if (recorders === undefined) return [];
+  return [{ probe: 'instance-records', recorders, periodMs: PERIOD_MS['instance-records'], deadlineMs: 3000 }];
 }
 
 function dashboardConfig({ dashboard, login }: ProbeTargets): readonly ProbeConfig[] {

@@ -11,10 +11,15 @@ export interface DiskWrites {
   close(): void;
 }
 
-export function diskWrites(command: readonly [string, ...string[]], clock: Clock): DiskWrites {
+/** `isWrite`: for commands that say other things too. */
+export function diskWrites(
+  command: readonly [string, ...string[]],
+  clock: Clock,
+  isWrite: (line: string) => boolean = () => true,
+): DiskWrites {
   const waiting = new Set<() => void>();
-  const onLine = (): void => {
-    for (const written of waiting) written();
+  const onLine = (line: string): void => {
+    if (isWrite(line)) for (const written of waiting) written();
   };
   const close = keepLines({ command, clock, onLine });
   return {

@@ -17,6 +17,7 @@ import { getVersion, issueToken, validateToken, type Outcome } from './keystone.
 import { openLoop } from './open-loop.ts';
 import { queueSet, type QueueConfig } from './queue-set.ts';
 import type { Sample } from './sample.ts';
+import { volumeRecords } from './volume-records.ts';
 import { writeSet, type WriteOutcome } from './write-set.ts';
 
 export interface ProbeProcessIo {
@@ -135,7 +136,8 @@ async function prepare(config: ProbeConfig, index: number, io: Probing): Promise
   if (config.probe === 'mariadb-set') return prepareWrites(config, index, io);
   if (config.probe === 'rabbitmq-publish') return prepareQueue(config, index, io);
   if (config.probe === 'instance-between') return preparePings(config, index, io);
-  const { ask, close } = await prepareAsking(config, io.clock);
+  const { ask, close } =
+    config.probe === 'instance-records' ? prepareRecords(config, index, io) : await prepareAsking(config, io.clock);
   return {
     periodMs: config.periodMs,
     close,
@@ -170,8 +172,20 @@ interface Asking {
   readonly close: () => Promise<void>;
 }
 
+function prepareRecords(
+  config: Extract<ProbeConfig, { probe: 'instance-records' }>,
+  index: number,
+  io: Probing,
+): Asking {
+  const records = volumeRecords(config.recorders, io.clock);
+  return {
+    ask: () => records.ask(config.deadlineMs),
+    close: async () => io.writer.write(['records', index, await records.settle()]),
+  };
+}
+
 async function prepareAsking(
-  config: Exclude<ProbeConfig, { probe: 'mariadb-set' | 'rabbitmq-publish' | 'instance-between' }>,
+  config: Exclude<ProbeConfig, { probe: 'mariadb-set' | 'rabbitmq-publish' | 'instance-between' | 'instance-records' }>,
   clock: Clock,
 ): Promise<Asking> {
   const { deadlineMs } = config;

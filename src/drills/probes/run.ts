@@ -158,12 +158,13 @@ function parseLine(text: string): ProbeLine {
 
 function record(
   log: ProbeLog | undefined,
-  line: Extract<ProbeLine, readonly ['sample' | 'write' | 'skipped' | 'stale' | 'queue', ...unknown[]]>,
+  line: Extract<ProbeLine, readonly ['sample' | 'write' | 'skipped' | 'stale' | 'queue' | 'records', ...unknown[]]>,
   offsetMs: number,
 ): void {
   if (!log) return;
   if (line[0] === 'skipped') log.skipped += line[2];
   else if (line[0] === 'stale') log.staleReads += 1;
+  else if (line[0] === 'records') log.records = line[2];
   else if (line[0] === 'queue') {
     log.lostMessages = line[2];
     log.duplicates = line[3];

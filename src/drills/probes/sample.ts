@@ -22,6 +22,15 @@ export interface ProbeLog {
   /** Of the queue probe, once it has ended. */
   lostMessages?: number;
   duplicates?: number;
+  /** Of the probe of volumes, once it has ended. */
+  records?: RecordCount;
+}
+
+export interface RecordCount {
+  readonly acknowledged: number;
+  readonly lost: number;
+  /** Volumes that could not be read at the end. */
+  readonly unread: number;
 }
 
 export function emptyLog(): ProbeLog {

@@ -129,7 +129,16 @@ function degraded(probe: ProbeResult): string {
 function ledger(drill: DrillResult): string {
   const writes = drill.probes.find((probe) => probe.name === 'mariadb-set');
   const messages = drill.probes.find((probe) => probe.name === 'rabbitmq-publish');
-  return [writes && rowsOf(drill, writes), messages && queue(messages)].filter((text) => text !== undefined).join('\n');
+  const records = drill.probes.find((probe) => probe.name === 'instance-records');
+  const parts = [writes && rowsOf(drill, writes), messages && queue(messages), records && volumes(records)];
+  return parts.filter((text) => text !== undefined).join('\n');
+}
+
+function volumes({ acknowledgedWrites = 0, lostWrites = 0 }: ProbeResult): string {
+  return [
+    '<h3>What instances wrote</h3>',
+    `<p>${count(acknowledgedWrites)} records had reached their volumes; <strong>${count(lostWrites)} are lost</strong>.</p>`,
+  ].join('\n');
 }
 
 function queue(probe: ProbeResult): string {

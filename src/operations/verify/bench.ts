@@ -71,6 +71,8 @@ export interface Made {
   flavorId?: string;
   instances?: readonly Instance[];
   floatingAddress?: string;
+  /** Floating addresses of more instances on the host of the first one. */
+  neighbours?: readonly string[];
   volume?: { readonly id: string; readonly disk: string; readonly checksum: string };
 }
 

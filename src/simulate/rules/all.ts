@@ -4,7 +4,7 @@ import type { Cluster } from '../../model/cluster.ts';
 import type { FailureRule, PlacedRule } from '../../model/failure.ts';
 import type { ServiceRules } from './context.ts';
 import { cinder, imageServer, swift } from './images-volumes.ts';
-import { computeRules, instanceHa } from './instances.ts';
+import { computeRules } from './instances.ts';
 import { neutron } from './networks.ts';
 import { aodh, ceilometer, gnocchi, octavia, valkey } from './others.ts';
 import { activeStandby, drbd, mariadb, pacemaker } from './pacemaker.ts';
@@ -16,7 +16,6 @@ const RULES: Readonly<Record<string, ServiceRules>> = {
   drbd,
   glance: imageServer,
   gnocchi,
-  'instance-ha': instanceHa,
   mariadb,
   neutron,
   nova: computeRules,

@@ -108,10 +108,12 @@ async function serverGroup(bench: Bench, apart: boolean, signal: AbortSignal): P
 
 interface Boot {
   readonly name: string;
-  readonly group: string;
+  readonly group?: string;
+  /** More of what Nova is told of it. */
+  readonly also?: Readonly<Record<string, unknown>>;
 }
 
-async function boot(bench: Bench, { name, group }: Boot, signal: AbortSignal): Promise<Instance> {
+export async function boot(bench: Bench, { name, group, also }: Boot, signal: AbortSignal): Promise<Instance> {
   const user = need(bench, 'user');
   const { port } = await user.request<{
     readonly port: { readonly id: string; readonly fixed_ips: readonly { readonly ip_address: string }[] };
@@ -132,6 +134,7 @@ async function boot(bench: Bench, { name, group }: Boot, signal: AbortSignal): P
         flavorRef: need(bench, 'flavorId'),
         key_name: need(bench, 'keyName'),
         networks: [{ port: port.id }],
+        ...also,
       },
       'os:scheduler_hints': { group },
     },

@@ -25,14 +25,7 @@ export const migrationStep: VerifyStep = {
     const { id, host: from } = instance(bench, 0);
     const before = await onInstance(bench, { index: 0, text: BOOT_ID }, signal);
     const started = bench.tools.clock.monotonic();
-    await need(bench, 'admin').request('compute', {
-      method: 'POST',
-      path: `/servers/${id}/action`,
-      version: COMPUTE_VERSION,
-      body: { 'os-migrateLive': { host: null, block_migration: 'auto' } },
-      signal,
-    });
-    const to = await moved(bench, { id, from }, signal);
+    const to = await moveLive(bench, { id, from }, signal);
     const landed = bench.tools.clock.monotonic();
     const after = await untilItAnswers(bench, { index: 0, text: BOOT_ID, seconds: SILENT_SECONDS }, signal);
     const silent = (bench.tools.clock.monotonic() - landed) / 1000;
@@ -53,9 +46,19 @@ export const migrationStep: VerifyStep = {
 interface Moving {
   readonly id: string;
   readonly from: string;
+  /** Nova chooses unless given. */
+  readonly to?: string;
 }
 
-async function moved(bench: Bench, { id, from }: Moving, signal: AbortSignal): Promise<string> {
+/** Resolves with its new host. */
+export async function moveLive(bench: Bench, { id, from, to }: Moving, signal: AbortSignal): Promise<string> {
+  await need(bench, 'admin').request('compute', {
+    method: 'POST',
+    path: `/servers/${id}/action`,
+    version: COMPUTE_VERSION,
+    body: { 'os-migrateLive': { host: to ?? null, block_migration: 'auto' } },
+    signal,
+  });
   const server = await settled(
     bench,
     {

@@ -16,24 +16,28 @@ export const floatingAddressStep: VerifyStep = {
   after: ['instances', 'router'],
   deadlineSeconds: 60,
   act: async (bench, signal) => {
-    const { floatingip } = await need(bench, 'user').request<{
-      readonly floatingip: { readonly floating_ip_address: string };
-    }>('network', {
-      method: 'POST',
-      path: '/floatingips',
-      body: {
-        floatingip: {
-          floating_network_id: need(bench, 'externalNetworkId'),
-          port_id: instance(bench, 0).portId,
-          description: bench.name('floating'),
-        },
-      },
-      signal,
-    });
-    bench.made.floatingAddress = floatingip.floating_ip_address;
-    return floatingip.floating_ip_address;
+    bench.made.floatingAddress = await floatingAddressFor(bench, instance(bench, 0).portId, signal);
+    return bench.made.floatingAddress;
   },
 };
+
+export async function floatingAddressFor(bench: Bench, portId: string, signal: AbortSignal): Promise<string> {
+  const { floatingip } = await need(bench, 'user').request<{
+    readonly floatingip: { readonly floating_ip_address: string };
+  }>('network', {
+    method: 'POST',
+    path: '/floatingips',
+    body: {
+      floatingip: {
+        floating_network_id: need(bench, 'externalNetworkId'),
+        port_id: portId,
+        description: bench.name('floating'),
+      },
+    },
+    signal,
+  });
+  return floatingip.floating_ip_address;
+}
 
 export const outsideStep: VerifyStep = {
   name: 'from-outside',
@@ -119,10 +123,10 @@ export async function untilItAnswers(bench: Bench, command: OnInstance, signal: 
   return stdout;
 }
 
-/** An argument vector that runs a command on the first instance, as root. */
-export function onFirst(bench: Bench, text: string): readonly [string, ...string[]] {
+/** An argument vector that runs a command on the instance with this floating address, as root. */
+export function commandAt(bench: Bench, address: string, text: string): readonly [string, ...string[]] {
   const user = userOf(bench);
-  return bench.tools.guests.argv({ address: need(bench, 'floatingAddress'), user }, asRoot(user, text));
+  return bench.tools.guests.argv({ address, user }, asRoot(user, text));
 }
 
 function userOf({ settings }: Bench): string {

@@ -1,0 +1,55 @@
+// How long the instances of a lost host are away, step by step. The drills compute-lost and compute-cut-off are held to it.
+import { hostsWithRole } from '../../model/cluster.ts';
+import type { ClusterContext } from '../../model/component.ts';
+import { atLeast } from '../../model/failure.ts';
+import type { ComponentRule, Interruption, Term } from '../../model/failure.ts';
+import { seconds } from '../../model/seconds.ts';
+import { TO_BOOT } from '../oslo/to-boot.ts';
+import { LOST_AFTER, LOOK_EVERY } from '../pacemaker/remotes.ts';
+
+export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly ComponentRule[] {
+  const withoutPower = evacuated({
+    name: 'the host is silent at two looks, and its board says that it is off',
+    seconds: seconds(2, 4, LOST_AFTER + LOOK_EVERY),
+    source: 'instance-ha, a look every second; where the board is silent too, Pacemaker',
+  });
+  const silent = evacuated({
+    name: 'Pacemaker misses its remote node',
+    seconds: seconds(LOST_AFTER, LOST_AFTER + LOOK_EVERY / 2, LOST_AFTER + LOOK_EVERY),
+    source: `ocf:pacemaker:remote, op monitor interval (${LOOK_EVERY} s), timeout (${LOST_AFTER} s)`,
+  });
+  return [
+    {
+      id: 'instance-ha',
+      title: 'instance HA',
+      hosts: hostsWithRole(cluster, 'compute').map(({ name }) => name),
+      needs: atLeast(1),
+      passive: true,
+      fenced: true,
+      // The dead host is forced down first, so the scheduler sends nothing there.
+      requires: ['pacemaker', ...TO_BOOT.filter((id) => id !== 'nova-compute')],
+      interruption: { 'host-power': withoutPower, 'host-isolated': silent, 'disk-failed': silent },
+      survives: ['process-killed', 'process-frozen', 'nic-cut', 'network-down'],
+      capabilities: ['instance-survival'],
+      onlyWhenHit: true,
+      uses: ['internal'],
+      part: 'the instances of hosts that cannot be fenced',
+      improve: 'a bmc for every compute host: an instance is started elsewhere only when its host is known to be off',
+    },
+  ];
+}
+
+function evacuated(noticed: Term): Interruption {
+  return {
+    terms: [
+      noticed,
+      { name: 'the host is fenced and known to be off', seconds: seconds(2, 5, 20), source: 'fence agent; op timeout' },
+      {
+        name: 'force-down, then the instance is started on another host',
+        seconds: seconds(10, 16, 60),
+        source: 'measured: evacuate to ACTIVE 15 s',
+      },
+      { name: 'the guest boots', seconds: seconds(5, 20, 120), source: 'the image' },
+    ],
+  };
+}
