@@ -21,7 +21,7 @@ const ALL = 'http-get token-validate token-issue mariadb-set';
 const READS = 'http-get token-validate token-issue';
 const OUTAGE = 'http-get token-issue mariadb-set';
 const INSTANCE = 'instance-ping http-get';
-const RECORDS = 'instance-ping instance-records http-get token-issue';
+const RECORDS = 'instance-ping instance-records';
 const QUEUE = 'rabbitmq-publish http-get token-issue';
 
 /** name, fault, component, host hit when roles are apart, probes */
@@ -30,7 +30,7 @@ const GOLDEN = [
   ['certificate-expired', 'certificate-expired', 'haproxy', 'ctl1', READS],
   ['clock-jump', 'clock-jump', undefined, 'ctl2', ALL],
   ['cluster-split', 'partition', undefined, 'ctl2', ALL],
-  ['compute-and-board-lost', 'host-power-off', undefined, undefined, 'instance-ping http-get token-issue'],
+  ['compute-and-board-lost', 'host-power-off', undefined, undefined, 'instance-ping'],
   ['compute-back-early', 'host-power-off', undefined, 'cmp1', RECORDS],
   ['compute-cut-off', 'host-isolated', undefined, 'cmp1', RECORDS],
   ['compute-lost', 'host-power-off', undefined, 'cmp1', RECORDS],

@@ -7,11 +7,9 @@
 
 export const INIT = `#!/bin/busybox sh
 # PID 1 of the guest: devices, DHCP, metadata (config drive or 169.254.169.254), ssh, a shell on the serial console.
-/bin/busybox mkdir -p /proc /sys /dev /run /tmp /root/.ssh /sbin /usr/bin /usr/sbin /mnt /etc/dropbear /var/log
-/bin/busybox --install -s
 export PATH=/bin:/sbin:/usr/bin:/usr/sbin HOME=/root
 # What tests of clouds type in an instance and busybox has not: as much of it as they use.
-tool() { printf '#!/bin/sh\\n' >"/usr/bin/$1"; cat >>"/usr/bin/$1"; chmod 755 "/usr/bin/$1"; }
+tool() { rm -f "/usr/bin/$1"; printf '#!/bin/sh\\n' >"/usr/bin/$1"; cat >>"/usr/bin/$1"; chmod 755 "/usr/bin/$1"; }
 tool curl <<'END'
 while [ $# -gt 0 ]; do
   case "$1" in
@@ -39,7 +37,6 @@ mount -t devpts devpts /dev/pts
 say() { echo "guest: $* ($(cut -d' ' -f1 /proc/uptime) s)"; }
 say booted
 for module in /modules/*; do insmod "$module" 2>/dev/null || say "module $module was not loaded"; done
-mdev -s 2>/dev/null
 chmod 700 /root/.ssh
 hostname guest
 ip link set lo up

@@ -21,7 +21,7 @@ printf '#!/bin/sh\\nexit 101\\n' > "$root"/usr/sbin/policy-rc.d
 chmod 755 "$root"/usr/sbin/policy-rc.d
 export DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin:/sbin:/bin
 chroot "$root" apt-get update
-chroot "$root" apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io -o APT::Keep-Downloaded-Packages=true -- busybox-static cpio dropbear-bin kmod mtools syslinux syslinux-common xz-utils
+chroot "$root" apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io -o APT::Keep-Downloaded-Packages=true -- binutils busybox-static cpio dropbear-bin kmod mtools syslinux syslinux-common xz-utils
 kernel=$(chroot "$root" apt-cache depends linux-image-cloud-amd64 | sed -n 's/^ *Depends: \\(linux-image-[0-9].*\\)/\\1/p' | head -n 1)
 chroot "$root" apt-get install -y --download-only --no-install-recommends -o APT::Keep-Downloaded-Packages=true -- "$kernel"
 printf '%s' "$init" > "$root"/tmp/init
@@ -36,6 +36,17 @@ sync -f "$build"
 mv -T "$build" "$final"
 sync -f "$final"
 `;
+
+/**
+ * What a guest that lives for minutes does without: self-tests, tracing, hardening. Under plain emulation that is half of its boot
+ * (found with initcall_debug). Names that a kernel does not have are passed over.
+ */
+const QUICK_BOOT = [
+  'mitigations=off cryptomgr.notests rodata=off noreplace-smp nokaslr norandmaps init_on_alloc=0 audit=0 lsm=capability nowatchdog',
+  'initcall_blacklist=jent_mod_init,load_system_certificate_list,crypto_kdf108_init,init_encrypted,slab_sysfs_init,' +
+    'bpf_tcp_ca_kfunc_init,bpf_dummy_struct_ops_init,btf_module_init,cubictcp_register,' +
+    'trace_eval_init,tracer_init_tracefs,init_kprobe_trace,init_kprobes,ftrace_check_for_weak_functions',
+].join(' ');
 
 /** Runs in the overlay; parameter: name of the kernel's package. */
 export const GUEST_INSIDE_SCRIPT = `
@@ -52,6 +63,8 @@ for library in $(ldd /usr/sbin/dropbear /usr/bin/dropbearkey | grep -o '/[^ :]*\
   mkdir -p "tree\${library%/*}"
   cp -L "$library" "tree$library"
 done
+(cd tree && mkdir -p proc sys dev run tmp root/.ssh sbin usr/bin usr/sbin mnt etc/dropbear var/log)
+for applet in $(busybox --list-full); do [ -e "tree/$applet" ] || ln -s /bin/busybox "tree/$applet"; done
 mv init tree/init
 mv udhcpc.sh metadata.sh tree/etc/
 printf '#!/bin/sh\\npoweroff -f\\n' > tree/etc/acpi/PWRF/00000080
@@ -71,11 +84,13 @@ while read -r module; do
   esac
   number=$((number + 1))
 done < modules
+# Without signatures and type information, which the kernel would check at every boot.
+for module in tree/modules/*; do objcopy -R .BTF -R .BTF.base -R __mcount_loc --strip-debug "$module"; done
 find tree -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 (cd tree && find . | sort | cpio --quiet --reproducible -o -H newc -R 0:0) | gzip -n -1 > initrd.gz
 cp "kernel/boot/vmlinuz-$version" vmlinuz
 printf '%s\\n' 'DEFAULT guest' 'PROMPT 0' 'TIMEOUT 0' 'LABEL guest' ' KERNEL vmlinuz' \\
-  ' APPEND initrd=initrd.gz console=tty0 console=ttyS0,115200 quiet loglevel=3 no_timer_check mitigations=off net.ifnames=0 panic=10' > syslinux.cfg
+  ' APPEND initrd=initrd.gz console=tty0 console=ttyS0,115200 quiet loglevel=3 no_timer_check ${QUICK_BOOT} net.ifnames=0 panic=10' > syslinux.cfg
 touch -d "@$SOURCE_DATE_EPOCH" vmlinuz initrd.gz syslinux.cfg
 mib=$(( ($(stat -c %s vmlinuz) + $(stat -c %s initrd.gz)) / 1048576 + 6 ))
 sectors=$(( (mib - 1) * 2048 ))

@@ -77,6 +77,8 @@ const OPTIONS = [
   'UserKnownHostsFile=/dev/null',
   'LogLevel=ERROR',
   'ForwardAgent=no',
+  // The cheapest first: the processor of the instance may be emulated.
+  'KexAlgorithms=^curve25519-sha256',
   `ConnectTimeout=${CONNECT_SECONDS}`,
   'ServerAliveInterval=5',
   'ServerAliveCountMax=3',

@@ -5,6 +5,8 @@ export const DECISIONS = String.raw`
 # Seconds until an instance that no host had room for is tried again, and how often.
 TRY_AGAIN = 30
 TRIES = 10
+# Seconds for which an instance that is on its way keeps less important ones back.
+HEAD_START = 30
 CAN_MOVE = ("active", "stopped", "error")
 # What the lost host was told and will never do. Owners of an instance that is silent ask for a reboot, as a rule.
 LOST_TASKS = ("reboot", "powering-", "image_")
@@ -36,7 +38,7 @@ def why_left(server, config):
 
 
 def is_moving(server):
-    return (server["OS-EXT-STS:task_state"] or "").startswith("rebuild")
+    return server.get("moving", False)
 
 
 def next_moves(servers, moving, tried, now, config):
@@ -51,7 +53,9 @@ def next_moves(servers, moving, tried, now, config):
         for server in waiting
         if not is_moving(server) and now - tried.get(server["id"], (0, now - TRY_AGAIN))[1] >= TRY_AGAIN
     ]
-    ready.sort(key=lambda server: (-priority(server), server["created"], server["id"]))
+    ahead = [each for each in waiting if is_moving(each) and each["id"] in tried and now - tried[each["id"]][1] < HEAD_START]
+    first = max(map(priority, ready + ahead), default=0)
+    ready = sorted((each for each in ready if priority(each) == first), key=lambda each: (each["created"], each["id"]))
     return ready[: max(0, config["atOnce"] - moving)], waiting
 
 

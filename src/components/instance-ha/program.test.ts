@@ -60,7 +60,7 @@ describe('a compute host', () => {
   });
 
   it('that somebody has switched on starts nothing while an instance of it is on its way', () => {
-    const onItsWay = server('a', { 'OS-EXT-STS:task_state': 'rebuild_spawning' });
+    const onItsWay = server('a', { moving: true });
     expect(call('host_steps', service(MOVING), false, false, [onItsWay, server('b')])).toBeNull();
   });
 });
@@ -76,13 +76,22 @@ describe('the instances of a lost host', () => {
 
   it('start elsewhere in the order that their owners gave them, a few at a time', () => {
     const three = [server('a'), server('bb', { metadata: { HA_Priority: '9' } }), server('ccc')];
-    expect(moves(three)).toEqual([['bb', 'a'], 3]);
-    expect(moves(three, 1)).toEqual([['bb'], 3]);
+    expect(moves(three)).toEqual([['bb'], 3]);
     expect(moves(three, 2)).toEqual([[], 3]);
+    expect(moves([server('ccc'), server('a'), server('bb')])).toEqual([['a', 'bb'], 3]);
+  });
+
+  it('wait for a more important one that is on its way, for a while', () => {
+    const two = [server('a'), server('bb', { moving: true, metadata: { HA_Priority: '9' } })];
+    expect(moves(two, 1, { bb: [1, 990] })).toEqual([[], 2]);
+    expect(moves(two, 1, { bb: [1, 960] })).toEqual([['a'], 2]);
   });
 
   it('are waited for while they are on their way', () => {
-    expect(moves([server('a', { status: 'REBUILD', 'OS-EXT-STS:task_state': 'rebuilding' })])).toEqual([[], 1]);
+    expect(moves([server('a', { moving: true, status: 'REBUILD', 'OS-EXT-STS:task_state': 'rebuilding' })])).toEqual([
+      [],
+      1,
+    ]);
   });
 
   it('start elsewhere also when their owner has asked the dead host for a reboot', () => {
@@ -173,7 +182,7 @@ print(json.dumps(json.load(open(state))["room"]))`;
   expect(output).toMatch(/cannot be told: OSError no answer\n\{\}\n$/);
 });
 
-it('instances of a host that was found off are started elsewhere at the same look, however often it was lost before', () => {
+it('instances of a host that was found off are started elsewhere at the same look, each once, however often it was lost before', () => {
   const script = `
 import json, sys
 scope = {"__name__": "program"}
@@ -185,7 +194,8 @@ class Answer:
     def json(self): return self.body
 class Compute:
     def get(self, path):
-        return Answer({"servers": json.loads(sys.argv[2])})
+        return Answer({"servers": json.loads(sys.argv[2]), "migrations": [
+            {"instance_uuid": "a", "status": "completed"}, {"instance_uuid": "b", "status": "pre-migrating"}]})
     def put(self, path, json): calls.append(sorted(json))
     def post(self, path, json, raise_exc):
         calls.append(path)
@@ -197,6 +207,8 @@ for _ in range(12):
     calls.clear()
     keeper.handle("cmp1", service, True, False, [])
 print(json.dumps(calls))`;
-  const output = execFileSync('python3', ['-c', script, INSTANCE_HA_PROGRAM, JSON.stringify([server('a')])]);
+  // It runs on its new host, and only its migration tells it from one that waits.
+  const arrived = server('b');
+  const output = execFileSync('python3', ['-c', script, INSTANCE_HA_PROGRAM, JSON.stringify([server('a'), arrived])]);
   expect(JSON.parse(output.toString())).toEqual([['forced_down'], ['disabled_reason', 'status'], '/servers/a/action']);
 });

@@ -129,6 +129,15 @@ def servers_where(compute, query):
         marker = "&marker=" + page[-1]["id"]
 
 
+def servers_of_lost(compute, host):
+    """Each says whether it is on its way. Its state does not tell: one that has arrived is active, without a task and still of
+    the lost host for a moment, and Nova would start it on a third one. Its migration is done only after that: so they come first.
+    """
+    found = compute.get("/os-migrations?migration_type=evacuation&source_compute=" + host).json()["migrations"]
+    moving = {each["instance_uuid"] for each in found if each["status"] in ("accepted", "pre-migrating")}
+    return [{**server, "moving": server["id"] in moving} for server in servers_where(compute, "host=" + host)]
+
+
 def resources_of(placement, provider):
     """What a compute host has left and what is taken, by resource, as the scheduler counts."""
     path = "/resource_providers/" + provider
@@ -199,7 +208,7 @@ class Keeper:
         for host, service in sorted(services.items()):
             reason = service["disabled_reason"] or ""
             ours = reason.startswith(MOVING) or (reason.startswith(MOVED) and host in fenced)
-            servers = servers_where(self.compute, "host=" + host) if ours else []
+            servers = servers_of_lost(self.compute, host) if ours else []
             left += self.handle(host, service, host in fenced, too_many, servers)
         # It takes a while where there are many hosts, and one that is silent may be lost.
         if not lost and not self.silence.looks and time.monotonic() - self.room_known >= ROOM_EVERY:
@@ -245,7 +254,7 @@ class Keeper:
             set_service(self.compute, service, status="disabled", disabled_reason=reason)
             # Its instances wait: not until the next look.
             service = {**service, "forced_down": True, "status": "disabled", "disabled_reason": reason}
-            return self.handle(host, service, is_fenced, too_many, servers_where(self.compute, "host=" + host))
+            return self.handle(host, service, is_fenced, too_many, servers_of_lost(self.compute, host))
         elif step == "move":
             for server in moves:
                 self.move(host, server)

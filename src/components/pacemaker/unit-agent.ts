@@ -37,6 +37,8 @@ case $1 in
     exit 1 ;;
   stop) systemctl stop -- "$unit" || exit 1 ;;
   monitor)
+    # systemd keeps this link while a unit runs or is on its way. To ask it costs ten times as much.
+    [ ! -L "/run/systemd/units/invocation:\${unit%.service}.service" ] || exit 0
     case $(state) in
       inactive) exit 7 ;;
       # The first look at a host asks only what runs there.
@@ -71,13 +73,17 @@ esac
 exit 0
 `;
 
-/** One of it on each of its hosts. */
+/** One of it on each of its hosts. Unless told how many, Pacemaker reckons with one for every compute host too. */
 export function unitResource(unit: ManagedUnit): Markup {
   const id = idOf(unit);
   const operation = (action: string, options: Readonly<Record<string, string>>): Markup =>
     markup('op', { id: `${id}-${action}`, name: action, ...options });
   return markup('clone', { id: cloneId(unit) }, [
-    markup('meta_attributes', { id: `${id}-meta` }, pairs(`${id}-meta`, META)),
+    markup(
+      'meta_attributes',
+      { id: `${id}-meta` },
+      pairs(`${id}-meta`, { ...META, 'clone-max': String(unit.hosts.length) }),
+    ),
     markup('primitive', { id, class: 'ocf', provider: PROVIDER, type: 'unit' }, [
       markup('instance_attributes', { id: `${id}-unit` }, pairs(`${id}-unit`, { unit: unit.name })),
       markup('operations', {}, [

@@ -30,14 +30,14 @@ function withoutBoard({ evacuates: _usual, ...plain }: Drill): Drill {
   return {
     ...plain,
     shape: (cluster) => watchedHosts(cluster).length > 0,
-    probes: ['instance-ping', 'http-get', 'token-issue'],
+    probes: ['instance-ping'],
     target: (placement) => placement.members('host-watchdog').find((host) => host === plain.target(placement)),
     wants: 'the host of an instance, with a watchdog',
     makeFault: (context, host) => {
       const fault = plain.makeFault(context, host);
       return { ...together([fault, ...boardLost(context, host)]), target: `${fault.target} board/${host}` };
     },
-    limits: () => ({ 'instance-ping': { median: 240, worst: 300 }, 'http-get': { median: 1, worst: 1 } }),
+    limits: () => ({ 'instance-ping': { median: 240, worst: 300 } }),
     holdAtMostSeconds: 480,
   };
 }

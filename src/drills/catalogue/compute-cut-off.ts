@@ -10,7 +10,7 @@ const drill: Drill = {
     'Cuts the host of an instance off from everything but ssh: it must be switched off before the instance runs on another host.',
   fault: 'host-isolated',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
-  probes: ['instance-ping', 'instance-records', 'http-get', 'token-issue'],
+  probes: ['instance-ping', 'instance-records'],
   target: ({ instance, hosts }) =>
     instance === undefined || hosts.includes(instance.host) ? undefined : instance.host,
   wants: 'the host of an instance, and no controller',
@@ -19,7 +19,6 @@ const drill: Drill = {
   limits: () => ({
     'instance-ping': { median: 90, worst: 150 },
     'instance-records': { median: 180, worst: 180 },
-    'http-get': { median: 1, worst: 1 },
   }),
   fences: true,
   evacuates: true,

@@ -10,7 +10,8 @@ const drill: Drill = {
     'Cuts the power of a host with five instances that write to their volumes: they must go on from other hosts, with all that they wrote.',
   fault: 'host-power-off',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
-  probes: ['instance-ping', 'instance-records', 'http-get', 'token-issue'],
+  // That the APIs go on shows compute-off; on twins their probes take the processor from what is measured here.
+  probes: ['instance-ping', 'instance-records'],
   target: ({ instance, hosts }) =>
     instance === undefined || hosts.includes(instance.host) ? undefined : instance.host,
   wants: 'the host of an instance, and no controller',
@@ -18,7 +19,6 @@ const drill: Drill = {
   limits: () => ({
     'instance-ping': { median: 45, worst: 60 },
     'instance-records': { median: 120, worst: 120 },
-    'http-get': { median: 1, worst: 1 },
   }),
   evacuates: true,
   afterwards: ranTwice,

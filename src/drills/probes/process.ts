@@ -6,7 +6,6 @@ import type { Clock } from '../../model/clock.ts';
 import { echoClient, startEchoServer } from '../../net/echo.ts';
 import { httpClient } from '../../net/http.ts';
 import { networkErrorKind } from '../../net/net-error.ts';
-import { ping } from '../../net/ping.ts';
 import { tcpConnects } from '../../net/tcp.ts';
 import { logInToDashboard } from '../../openstack/dashboard.ts';
 import type { ProbeConfig, ProbeLine, ProbeProcessConfig } from './config.ts';
@@ -15,6 +14,7 @@ import { instanceBoots } from './instance-boots.ts';
 import { readPings } from './instance-pings.ts';
 import { getVersion, issueToken, validateToken, type Outcome } from './keystone.ts';
 import { openLoop } from './open-loop.ts';
+import { startPings } from './outside-pings.ts';
 import { queueSet, type QueueConfig } from './queue-set.ts';
 import type { Sample } from './sample.ts';
 import { volumeRecords } from './volume-records.ts';
@@ -135,7 +135,7 @@ interface Probe {
 async function prepare(config: ProbeConfig, index: number, io: Probing): Promise<Probe> {
   if (config.probe === 'mariadb-set') return prepareWrites(config, index, io);
   if (config.probe === 'rabbitmq-publish') return prepareQueue(config, index, io);
-  if (config.probe === 'instance-between') return preparePings(config, index, io);
+  if (config.probe === 'instance-between' || config.probe === 'instance-ping') return preparePings(config, index, io);
   const { ask, close } =
     config.probe === 'instance-records' ? prepareRecords(config, index, io) : await prepareAsking(config, io.clock);
   return {
@@ -160,10 +160,17 @@ function sampleLine(
   return error === undefined ? ['sample', ...times] : ['sample', ...times, error];
 }
 
-/** Sent inside of the instance, on a schedule of its own. */
-function preparePings(config: Extract<ProbeConfig, { probe: 'instance-between' }>, index: number, io: Probing): Probe {
+type Pings = 'instance-between' | 'instance-ping';
+
+/** Sent by another program, on a schedule of its own. */
+async function preparePings(
+  config: Extract<ProbeConfig, { probe: Pings }>,
+  index: number,
+  io: Probing,
+): Promise<Probe> {
   const onSample = (sample: Sample): void => io.writer.write(sampleLine(index, sample));
-  const end = readPings({ command: config.command, clock: io.clock, onSample });
+  const pings = { ...config, clock: io.clock, onSample };
+  const end = pings.probe === 'instance-ping' ? await startPings(pings) : readPings(pings);
   return { periodMs: config.periodMs, close: async () => end(), send: () => Promise.resolve() };
 }
 
@@ -185,7 +192,7 @@ function prepareRecords(
 }
 
 async function prepareAsking(
-  config: Exclude<ProbeConfig, { probe: 'mariadb-set' | 'rabbitmq-publish' | 'instance-between' | 'instance-records' }>,
+  config: Exclude<ProbeConfig, { probe: 'mariadb-set' | 'rabbitmq-publish' | Pings | 'instance-records' }>,
   clock: Clock,
 ): Promise<Asking> {
   const { deadlineMs } = config;
@@ -193,7 +200,7 @@ async function prepareAsking(
     const echo = await echoClient({ host: config.host, port: config.port, clock });
     return { ask: async () => ((await echo.ask(deadlineMs)) ? undefined : 'timeout'), close: () => echo.close() };
   }
-  if (config.probe === 'instance-ping' || config.probe === 'instance-tcp') return prepareReaching(config, clock);
+  if (config.probe === 'instance-tcp') return prepareConnecting(config, clock);
   if (config.probe === 'instance-disk') {
     const writes = diskWrites(config.command, clock);
     return { ask: () => writes.ask(deadlineMs), close: async () => writes.close() };
@@ -229,22 +236,15 @@ async function prepareAsking(
   return { ask: () => validateToken({ client, deadlineMs }, login, issued.token), close };
 }
 
-async function prepareReaching(
-  config: Extract<ProbeConfig, { probe: 'instance-ping' | 'instance-tcp' }>,
+function prepareConnecting(
+  { address, deadlineMs }: Extract<ProbeConfig, { probe: 'instance-tcp' }>,
   clock: Clock,
-): Promise<Asking> {
-  const { address, deadlineMs } = config;
-  const close = (): Promise<void> => Promise.resolve();
-  if (config.probe === 'instance-tcp') {
-    const ask = async (): Promise<Outcome> => {
-      const outcome = await tcpConnects({ host: address, port: SSH_PORT, clock, deadlineMs });
-      return outcome.ok ? undefined : outcome.error;
-    };
-    return { ask, close };
-  }
-  // Where the program is missing, that is said now and not taken for an outage.
-  await ping(address, deadlineMs);
-  return { ask: () => ping(address, deadlineMs), close };
+): Asking {
+  const ask = async (): Promise<Outcome> => {
+    const outcome = await tcpConnects({ host: address, port: SSH_PORT, clock, deadlineMs });
+    return outcome.ok ? undefined : outcome.error;
+  };
+  return { ask, close: () => Promise.resolve() };
 }
 
 function prepareWrites(config: Extract<ProbeConfig, { probe: 'mariadb-set' }>, index: number, io: Probing): Probe {

@@ -107,6 +107,13 @@ export default service({
     },
     {
       for: 'twin',
+      in: ['nova.conf', 'DEFAULT'],
+      // The USB controller of a tablet wakes QEMU a thousand times a second.
+      set: { pointer_model: 'ps2mouse' },
+      why: FEW_PROCESSORS,
+    },
+    {
+      for: 'twin',
       in: ['qemu.conf'],
       set: {
         security_driver: 'none',
