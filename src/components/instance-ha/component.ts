@@ -33,7 +33,8 @@ except FileNotFoundError: sys.exit(0)
 if time.time() - state["at"] > 120: sys.exit(0)
 for each in state["left"]: print(each["host"], each["name"], "stays:", each["why"])
 for host in state["lost"]: print(host, "is lost")
-sys.exit(1 if state["lost"] else 0)'`,
+for host in state.get("returning", []): print(host, "is back, and takes no instances yet")
+sys.exit(1 if state["lost"] or state.get("returning") else 0)'`,
     },
     {
       name: 'the fullest compute host may die: its instances fit on the others',

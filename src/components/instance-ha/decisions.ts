@@ -7,6 +7,7 @@ TRY_AGAIN = 30
 TRIES = 10
 # Seconds for which an instance that is on its way keeps less important ones back.
 HEAD_START = 30
+RUNNING = 1
 CAN_MOVE = ("active", "stopped", "error")
 # What the lost host was told and will never do. Owners of an instance that is silent ask for a reboot, as a rule.
 LOST_TASKS = ("reboot", "powering-", "image_")
@@ -32,6 +33,9 @@ def why_left(server, config):
         return "Nova was at work on it: " + task
     if server["OS-EXT-STS:vm_state"] not in CAN_MOVE:
         return "Nova cannot start an instance elsewhere that is " + server["status"]
+    # Nova would start it, also one that was shut down before a try for which there was no room.
+    if server["OS-EXT-STS:vm_state"] == "error" and server["OS-EXT-STS:power_state"] != RUNNING:
+        return "it did not run"
     if server["image"] and not config["sharedDisks"] and not config["rebuild"]:
         return "its disk is on the lost host"
     return None
@@ -39,6 +43,16 @@ def why_left(server, config):
 
 def is_moving(server):
     return server.get("moving", False)
+
+
+def refused_only(servers, tried):
+    """Those in ERROR for nothing but that no host had room. Their own host would not start them when it is back."""
+    return [
+        server
+        for server in servers
+        if server["refused"] and server["OS-EXT-STS:vm_state"] == "error"
+        and (server["id"] in tried or server["OS-EXT-STS:power_state"] == RUNNING)
+    ]
 
 
 def next_moves(servers, moving, tried, now, config):

@@ -101,6 +101,15 @@ describe('the instances of a lost host', () => {
     ]);
   });
 
+  it('are taken out of ERROR when it was for want of room, and one that was shut down is not tried again', () => {
+    const failed = (id: string, refused: boolean, power: number) =>
+      server(id, { refused, 'OS-EXT-STS:vm_state': 'error', 'OS-EXT-STS:power_state': power });
+    const [ran, off] = [failed('ran', true, 1), failed('off', true, 4)];
+    const others = [failed('broken', false, 1), failed('refused long ago', true, 4)];
+    expect(call('refused_only', [ran, off, ...others], { off: [1, 0], broken: [1, 0] })).toEqual([ran, off]);
+    expect(moves([ran, off])).toEqual([['ran'], 1]);
+  });
+
   it('are tried again after a while when no host had room, not for ever', () => {
     expect(moves([server('a')], 0, { a: [1, 990] })).toEqual([[], 1]);
     expect(moves([server('a')], 0, { a: [1, 960] })).toEqual([['a'], 1]);
@@ -195,7 +204,7 @@ class Answer:
 class Compute:
     def get(self, path):
         return Answer({"servers": json.loads(sys.argv[2]), "migrations": [
-            {"instance_uuid": "a", "status": "completed"}, {"instance_uuid": "b", "status": "pre-migrating"}]})
+            {"instance_uuid": "a", "created_at": "1", "status": "completed"}, {"instance_uuid": "b", "created_at": "2", "status": "pre-migrating"}]})
     def put(self, path, json): calls.append(sorted(json))
     def post(self, path, json, raise_exc):
         calls.append(path)

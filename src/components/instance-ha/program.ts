@@ -135,7 +135,10 @@ def servers_of_lost(compute, host):
     """
     found = compute.get("/os-migrations?migration_type=evacuation&source_compute=" + host).json()["migrations"]
     moving = {each["instance_uuid"] for each in found if each["status"] in ("accepted", "pre-migrating")}
-    return [{**server, "moving": server["id"] in moving} for server in servers_where(compute, "host=" + host)]
+    last = {each["instance_uuid"]: each for each in sorted(found, key=lambda each: each["created_at"])}
+    refused = {server for server, each in last.items() if each["status"] == "error" and not each["dest_compute"]}
+    servers = servers_where(compute, "host=" + host)
+    return [{**each, "moving": each["id"] in moving, "refused": each["id"] in refused} for each in servers]
 
 
 def resources_of(placement, provider):
@@ -219,7 +222,8 @@ class Keeper:
             except Exception as error:  # It must not keep the report of lost hosts back.
                 self.room = {}
                 self.once("the room that is left cannot be told:", type(error).__name__, str(error))
-        self.report(lost, left)
+        closed = {host for host, each in services.items() if (each["disabled_reason"] or "").startswith((MOVING, MOVED))}
+        self.report({"lost": lost, "returning": sorted(closed - fenced), "left": left})
 
     def look_for_room(self):
         """Whether the instances of the fullest host would fit on the others, if it died now."""
@@ -260,6 +264,9 @@ class Keeper:
                 self.move(host, server)
         elif step == "release":
             say(host, "has nothing left that could be started elsewhere")
+            for server in refused_only(servers, tried):
+                # Its host starts it if it ran, and tells Nova if it did not.
+                self.compute.post("/servers/" + server["id"] + "/action", json={"os-resetState": {"state": "active"}})
             # First, so that whoever is killed in between does it again. One that is on stays on.
             power_on(host)
             reason = service["disabled_reason"].replace(MOVING, MOVED)
@@ -298,11 +305,11 @@ class Keeper:
         )
         say(host, server["id"], "is being started elsewhere" if answer.ok else "cannot be started elsewhere: " + answer.text)
 
-    def report(self, lost, left):
-        for each in left:
+    def report(self, state):
+        for each in state["left"]:
             self.once(each["host"], each["id"], "stays:", each["why"])
         with open(STATE + ".new", "w", encoding="utf-8") as file:
-            json.dump({"at": time.time(), "lost": lost, "left": left, "room": self.room}, file)
+            json.dump({"at": time.time(), **state, "room": self.room}, file)
         os.replace(STATE + ".new", STATE)
 
 
