@@ -57,6 +57,16 @@ export interface CephReach {
   readonly answers?: readonly CephAnswer[];
 }
 
+/** What a member of Pacemaker hears from the board of another host. */
+export interface FencePath {
+  readonly from: string;
+  readonly target: string;
+  /** `untried`: the member has no agent or no password yet. */
+  readonly result: 'on' | 'off' | 'fails' | 'untried';
+  /** Why it fails. */
+  readonly said: string;
+}
+
 export interface CheckInput {
   readonly cluster: Cluster;
   /** Of the hosts that answered. */
@@ -70,6 +80,7 @@ export interface CheckInput {
   readonly cephDisks?: ReadonlyMap<string, CephDisks>;
   /** Of the hosts whose services come to it. */
   readonly existingCeph?: ReadonlyMap<string, CephReach>;
+  readonly fencePaths?: readonly FencePath[];
 }
 
 export interface HostHit {

@@ -6,6 +6,7 @@ import debianVersion from './debian-version.ts';
 import diskArrays from './disk-arrays.ts';
 import diskSpace from './disk-space.ts';
 import existingCeph from './existing-ceph.ts';
+import fencing from './fencing.ts';
 import instanceRoom from './instance-room.ts';
 import linkSpeed from './link-speed.ts';
 import machineId from './machine-id.ts';
@@ -32,6 +33,7 @@ export const CHECKS = [
   diskArrays,
   diskSpace,
   existingCeph,
+  fencing,
   instanceRoom,
   linkSpeed,
   machineId,
@@ -59,6 +61,7 @@ export type CheckId =
   | 'disk-arrays'
   | 'disk-space'
   | 'existing-ceph'
+  | 'fencing'
   | 'instance-room'
   | 'link-speed'
   | 'machine-id'

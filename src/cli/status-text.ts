@@ -4,6 +4,7 @@ import type { Status } from '../flows/status.ts';
 import { formatDuration, listed } from '../lib/text.ts';
 import { lifetimesText } from './lifetimes-text.ts';
 import { localTime } from './local-time.ts';
+import { pacemakerText } from './pacemaker-text.ts';
 
 export function statusText(status: Status): string {
   const components = [...new Set(status.checks.map((check) => check.component))];
@@ -26,6 +27,7 @@ export function statusText(status: Status): string {
     ...status.vips
       .filter(({ holders }) => holders.length > 0 || status.asking.length === 0)
       .map(({ name, address, holders }) => `VIP ${name} ${address}: ${holderText(holders)}`),
+    ...(status.pacemaker === undefined ? [] : pacemakerText(status.pacemaker)),
     ...lifetimesText(status.lifetimes),
     ...missingText(status),
     verdict(status),

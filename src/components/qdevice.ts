@@ -1,5 +1,5 @@
-// The quorum device: a third vote for two servers, on a small machine that has none of their data. Of two that have lost each
-// other it lets one go on. It is told nothing but who hears whom, and when it is away the two go on as long as both are there.
+// The quorum device: one more vote for an even number of members, on a machine that has none of their data. Of two halves that have
+// lost each other it lets one go on. It is told nothing but who hears whom, and when it is away more than half of them go on.
 // Members know it by the cluster's CA, and what they say to it is encrypted.
 // Manual: corosync-qnetd(8)
 import { component } from '../model/component.ts';

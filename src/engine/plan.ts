@@ -61,6 +61,7 @@ export function buildPlan(desired: DesiredState, kinds: Kinds, readings: Cluster
     if (move.kind === 'refuse') refusals.push({ group: step.group.id, reason: move.reason, hint: move.hint });
     changes.push(...memberChanges(component.id, step.group, views.filter(may)));
   }
+  const leftAlone = assessed.flatMap((each) => each.leftAlone.map((what) => ({ resource: each.resource.id, what })));
   const plan: Plan = {
     changes,
     summary: summarise(changes),
@@ -69,6 +70,7 @@ export function buildPlan(desired: DesiredState, kinds: Kinds, readings: Cluster
     notApplicable: assessed.flatMap(({ host, resource, notApplicable: reason }) =>
       reason === undefined ? [] : [{ host, resource: resource.id, reason }],
     ),
+    ...(leftAlone.length === 0 ? {} : { leftAlone }),
   };
   return { desired, readings, plan, factsHash: hashFacts(assessed, { desired, kinds, readings }) };
 }

@@ -34,6 +34,7 @@ export interface Assessment {
   readonly difference: Difference | undefined;
   /** Why the host cannot take it; then there is no difference. */
   readonly notApplicable: string | undefined;
+  readonly leftAlone: readonly string[];
 }
 
 const NEVER_READ: Reading<never> = { known: false, reason: 'was not read' };
@@ -50,7 +51,7 @@ export function assess(
   const desired = fullDesired(resource);
   const notApplicable = kind.notApplicable?.(desired, reading);
   const difference = notApplicable === undefined ? (kind.diff(desired, reading) ?? unconfirmed(reading)) : undefined;
-  return { host, resource, reading, difference, notApplicable };
+  return { host, resource, reading, difference, notApplicable, leftAlone: kind.leftAlone?.(desired, reading) ?? [] };
 }
 
 function unconfirmed(reading: Reading<unknown>): Difference | undefined {

@@ -2,7 +2,7 @@
 //   connect to all → facts of every host, probes between them, log-in to the BMCs, side by side → checks → findings
 // A host that does not answer is a finding; what could not be decided is listed with what lacked. No journal, no lock.
 import { KEY_PACKAGES } from '../checks/package-source.ts';
-import type { CephDisks, CephReach, CheckInput, HostCheck } from '../checks/check.ts';
+import type { CephDisks, CephReach, CheckInput, FencePath, HostCheck } from '../checks/check.ts';
 import { CHECKS } from '../checks/registry.gen.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
 import { onHosts } from '../engine/parallel.ts';
@@ -14,6 +14,7 @@ import type { Deployed } from '../phases/context.ts';
 import { clusterComponents } from '../phases/desired.ts';
 import { cephDisksOn } from '../phases/ceph-disks.ts';
 import { cephSeenFrom } from '../phases/existing-ceph.ts';
+import { fencePathsFrom } from '../phases/fence-paths.ts';
 import { gatherHostFacts } from '../phases/host-facts.ts';
 import { hostNeeds } from '../phases/host-needs.ts';
 import type { RunInput } from '../phases/run.ts';
@@ -39,9 +40,10 @@ export async function checkHostsFlow(input: RunInput, locate: Locate): Promise<H
   const facts = new Map([...done].map(([name, read]) => [name, read.facts] as const));
   const cephDisks = new Map([...done].flatMap(([name, { disks }]) => (disks === undefined ? [] : [[name, disks]])));
   const existingCeph = new Map([...done].flatMap(([name, { ceph }]) => (ceph === undefined ? [] : [[name, ceph]])));
+  const fencePaths = [...done.values()].flatMap(({ fences }) => fences);
   const needs = hostNeeds(cluster, deployed);
   return {
-    ...judge({ cluster, facts, unreachable, needs, bmcs, cephDisks, existingCeph }, locate),
+    ...judge({ cluster, facts, unreachable, needs, bmcs, cephDisks, existingCeph, fencePaths }, locate),
     reached: [...facts.keys()],
   };
 }
@@ -66,6 +68,7 @@ interface HostReadings {
   readonly facts: HostFacts;
   readonly disks: CephDisks | undefined;
   readonly ceph: CephReach | undefined;
+  readonly fences: readonly FencePath[];
 }
 
 async function gather(input: RunInput, deployed: readonly Deployed[]) {
@@ -89,7 +92,8 @@ async function gather(input: RunInput, deployed: readonly Deployed[]) {
           signal,
         ),
       ]);
-      return { facts, disks, ceph };
+      // Afterwards: the agents would keep the host busy while its clock is compared.
+      return { facts, disks, ceph, fences: await fencePathsFrom(session, deployed, signal) };
     } finally {
       await session.close();
     }

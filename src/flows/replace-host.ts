@@ -10,6 +10,7 @@ import { lockCluster } from '../phases/cluster-lock.ts';
 import { clusterContext } from '../phases/context.ts';
 import { giveBack } from '../phases/give-back.ts';
 import { hostPower } from '../phases/host-power.ts';
+import { managerOf } from '../phases/managed-units.ts';
 import { reachOf } from '../phases/recover.ts';
 import { withRun } from '../phases/run.ts';
 import type { Run, RunInput } from '../phases/run.ts';
@@ -56,8 +57,11 @@ export async function replaceHostFlow(input: RunInput, { host, confirm }: Replac
 function recoveriesOf({ context }: Run, host: string) {
   const ctx = clusterContext(context);
   const own = context.deployed.filter(({ hosts }) => hosts.some(({ name }) => name === host));
+  const node = managerOf(context.deployed)?.manager.nodeReplacement(ctx, host);
   return {
     recoveries: context.deployed.flatMap(({ component }) => component.recovery?.(ctx) ?? []),
-    replacements: own.flatMap(({ component }) => component.replacement?.(ctx, host) ?? []),
+    replacements: [node, ...own.map(({ component }) => component.replacement?.(ctx, host))].filter(
+      (each) => each !== undefined,
+    ),
   };
 }

@@ -1,6 +1,8 @@
 // `hastack status`: live health of every component, who holds the VIPs, and how many members each group may lose.
 // With a limit all hosts are still asked, because redundancy depends on all; only those of the limit are shown and judged.
 // Changes nothing: hosts are asked over connections that stay open, as often as is wanted.
+import { READ_OVERVIEW, overviewOf, parseMember } from '../components/pacemaker/overview.ts';
+import type { MemberSays, PacemakerOverview } from '../components/pacemaker/overview.ts';
 import { nobodyAnswers } from '../engine/connect.ts';
 import { controlHosts } from '../model/cluster.ts';
 import { agreedAbsences, readAbsences } from '../operations/maintenance/absence.ts';
@@ -29,6 +31,8 @@ export interface Status {
     readonly holders: readonly string[];
   })[];
   readonly redundancy: readonly Redundancy[];
+  /** Absent where none runs. */
+  readonly pacemaker?: PacemakerOverview;
   /** Until when certificates and keys last. */
   readonly lifetimes: readonly Lifetime[];
   /** `since`: when it was found so, ISO 8601. */
@@ -89,6 +93,7 @@ interface Seen {
   readonly copy: StateElsewhere | undefined;
   /** Undefined: it keeps no notes of them. */
   readonly absences: readonly Absence[] | undefined;
+  readonly member: MemberSays | undefined;
 }
 
 async function openWatch(input: RunInput, everyMs: number | undefined) {
@@ -141,17 +146,23 @@ async function questionsFor(input: RunInput): Promise<Questions> {
       ? stateElsewhere(input.cluster.name, new Map([[session.host, session]]))
       : undefined;
   const keepers = new Set(controlHosts(input.cluster));
+  const members = context.deployed.find(({ component }) => component.id === 'pacemaker')?.hosts ?? [];
+  const memberOn = async (session: Session, signal: AbortSignal): Promise<MemberSays | undefined> =>
+    members.some(({ name }) => name === session.host)
+      ? parseMember(session.host, (await session.run(READ_OVERVIEW, signal)).stdout)
+      : undefined;
   return {
     context,
     health,
     lifetimes: lifetimes(observation),
     async ask(session, signal) {
-      const [checks, copy, absences] = await Promise.all([
+      const [checks, copy, absences, member] = await Promise.all([
         lookAt(session, health.get(session.host), signal),
         copyOn(session),
         keepers.has(session.host) ? readAbsences(session, signal) : undefined,
+        memberOn(session, signal),
       ]);
-      return { checks, copy, absences };
+      return { checks, copy, absences, member };
     },
   };
 }
@@ -178,7 +189,11 @@ function statusOf(
   const checks = views.flatMap(({ host, away, seen }) =>
     away === undefined ? (seen?.checks ?? []) : (asked?.health.get(host)?.failed('the host does not answer') ?? []),
   );
-  const own = checks.filter(shown);
+  const pacemaker = overviewOf(views.flatMap(({ seen }) => seen?.member ?? []));
+  const verdicts = (pacemaker?.verdicts ?? [])
+    .filter(({ host }) => views.some((view) => view.host === host && !isBeingAsked(view)))
+    .map((verdict) => ({ component: 'pacemaker', ...verdict }));
+  const own = [...checks, ...verdicts].filter(shown);
   const vips = holdersFrom(
     cluster,
     views.map(({ host, addresses = '' }) => ({ host, text: addresses })),
@@ -198,6 +213,7 @@ function statusOf(
     checks: own,
     vips: vips.map((vip) => ({ ...vip, holder: vip.holders.length === 1 ? (vip.holders[0] ?? null) : null })),
     redundancy: asked === undefined ? [] : redundancyLeft(asked.context, checks, asking),
+    ...(pacemaker === undefined ? {} : { pacemaker: pacemaker.overview }),
     lifetimes: asked?.lifetimes ?? [],
     unreachable,
     outOfUse: agreedAbsences(views.flatMap(({ seen }) => (seen?.absences === undefined ? [] : [seen.absences]))).filter(

@@ -247,6 +247,12 @@ export interface Manager {
   /** On one of its hosts: it lets us stop and start its units, for as many seconds or until `watchAgain`. */
   readonly leaveAlone: (seconds: number) => Script;
   readonly watchAgain: Script;
+  /** On a host that is taken out of use: it is not fenced when it goes off. Undefined: it never is. */
+  readonly hostLeaves: (ctx: ClusterContext, host: string) => Script | undefined;
+  readonly hostReturns: (ctx: ClusterContext, host: string) => Script | undefined;
+  /** Of the hosts that it watches, which are more than those it runs on. Before those of all components. */
+  readonly nodeRecovery: (ctx: ClusterContext) => Recovery | undefined;
+  readonly nodeReplacement: (ctx: ClusterContext, host: string) => Recovery | undefined;
 }
 
 /** A component is deployed in steps, in this order; a step is finished on all hosts before the next starts. */

@@ -63,6 +63,8 @@ export interface ResourceKind<D, S> {
   prepare?(desired: readonly D[]): string;
   /** Why this host cannot take the setting at all (a sysctl in a container): shown, never a change. */
   notApplicable?(desired: D, reading: Reading<S>): string | undefined;
+  /** What others have made in it, which stays as it is: shown, never a change. */
+  leftAlone?(desired: D, reading: Reading<S>): readonly string[];
   /**
    * For what may cut the way into the host (rules, bridges, addresses): a script that is run before the change and
    * prints the script that brings the present state back; both run under `set -e` in one directory, where files may
@@ -108,4 +110,6 @@ export interface Plan {
   readonly refusals: readonly { readonly group: string; readonly reason: string; readonly hint: string }[];
   /** Settings that a host cannot take (a sysctl in a container); not changes. */
   readonly notApplicable: readonly { readonly host: string; readonly resource: ResourceId; readonly reason: string }[];
+  /** What others have made beside ours; absent when there is nothing. */
+  readonly leftAlone?: readonly { readonly resource: ResourceId; readonly what: string }[];
 }

@@ -17,11 +17,16 @@ export interface LockWish {
   readonly managerStays?: boolean;
 }
 
+export interface RunLock extends ClusterLock {
+  /** A cluster manager starts services again, while the lock is kept. */
+  readonly managerReturns?: () => Promise<void>;
+}
+
 export async function lockCluster(
   run: Run,
   { sessions }: Pick<Connections, 'sessions'>,
   { without = [], breakLock = false, managerStays = false }: LockWish = {},
-): Promise<ClusterLock> {
+): Promise<RunLock> {
   const { engine, desired, input } = run;
   const lock = await takeLock({
     clock: engine.clock,
@@ -38,6 +43,7 @@ export async function lockCluster(
   const release = await keepAway(engine, sessions, managing);
   return {
     ...lock,
+    managerReturns: release,
     release: async () => {
       await release();
       await lock.release();

@@ -15,9 +15,11 @@ import type { Reach } from '../operations/recover/survey.ts';
 import { stuckUnits } from '../operations/recover/stuck-units.ts';
 import { awaitHealthy } from './await-healthy.ts';
 import { lockCluster } from './cluster-lock.ts';
+import type { RunLock } from './cluster-lock.ts';
 import { clusterContext } from './context.ts';
 import { hostHealth, runHealthChecks, vipHolders } from './health.ts';
 import { hostPower } from './host-power.ts';
+import { managerOf } from './managed-units.ts';
 import type { Run } from './run.ts';
 
 export interface RecoverOptions {
@@ -45,6 +47,7 @@ export async function recoverPhase(run: Run, options: RecoverOptions): Promise<R
 
 async function recover(run: Run, reached: Reached, options: RecoverOptions): Promise<RecoverReport> {
   const { clock, emit, signal } = run.engine;
+  let lock: RunLock | undefined;
   return recoverCluster({
     ...options,
     recoveries: recoveriesOf(run),
@@ -52,8 +55,12 @@ async function recover(run: Run, reached: Reached, options: RecoverOptions): Pro
     clock,
     emit,
     ...(signal === undefined ? {} : { signal }),
-    lock: async () => lockCluster(run, reached.now, options),
-    health: async (seconds) => red(run, reached.now, seconds),
+    lock: async () => (lock = await lockCluster(run, reached.now, options)),
+    health: async (seconds) => {
+      // What is merely stopped nobody else starts.
+      await lock?.managerReturns?.();
+      return red(run, reached.now, seconds);
+    },
   });
 }
 
@@ -83,7 +90,9 @@ function recoveriesOf(run: Run): readonly Recovery[] {
   const ctx = clusterContext(context);
   const own = context.deployed.flatMap(({ component }) => component.recovery?.(ctx) ?? []);
   const rank = ({ id }: Recovery): number => (PROVIDERS.includes(id) ? PROVIDERS.indexOf(id) : PROVIDERS.length);
+  const nodes = managerOf(context.deployed)?.manager.nodeRecovery(ctx);
   return [
+    ...(nodes === undefined ? [] : [nodes]),
     ...own.toSorted((a, b) => rank(a) - rank(b)),
     { ...stuckUnits(otherUnits(run)), needs: ['galera'] },
     hangingServices({

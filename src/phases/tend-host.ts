@@ -16,8 +16,10 @@ import { UPDATE } from '../resources/updates-scripts.ts';
 import { currentOwner } from '../store/lock-owner.ts';
 import { awaitHealthy } from './await-healthy.ts';
 import { lockCluster } from './cluster-lock.ts';
+import { clusterContext } from './context.ts';
 import { noteKeepers, useAgain } from './give-back.ts';
 import { HostSilence } from './host-silence.ts';
+import { managerOf } from './managed-units.ts';
 import type { Run } from './run.ts';
 
 export interface Tending {
@@ -58,11 +60,13 @@ export async function tendHost(run: Run, connections: Connections, tending: Tend
     if (work === 'leave') {
       await silence.leave(connections.sessions);
       isSilenced = false;
+      await tellManager(held, connections, { host, that: 'hostLeaves' });
       return connections;
     }
     if (work === 'update') await step('updates', async () => update(held, connections, host));
     if (work !== 'return') await step('reboot', async () => rebootNow(held, locked, host));
     now = await reachedAgain(held, connections, host);
+    await tellManager(held, now, { host, that: 'hostReturns' });
     await step('all is well', async () => {
       await awaitHealthy(held, now.sessions, WELL_AFTER);
     });
@@ -145,6 +149,29 @@ async function noteIt(run: Run, { sessions }: Connections, host: string): Promis
   const { user, hostname } = currentOwner('', run.input.user);
   const since = new Date(run.engine.clock.now()).toISOString();
   await noteAbsence(noteKeepers(run, sessions), { host, since, by: `${user}@${hostname}` });
+}
+
+/** A cluster manager would take a host that is switched off for lost, and switch it on again. */
+async function tellManager(
+  run: Run,
+  { sessions }: Connections,
+  { host, that }: { readonly host: string; readonly that: 'hostLeaves' | 'hostReturns' },
+): Promise<void> {
+  const script = managerOf(run.context.deployed)?.manager[that](clusterContext(run.context), host);
+  const session = sessions.get(host);
+  if (script === undefined || session === undefined) return;
+  const name = that === 'hostLeaves' ? 'Pacemaker lets it go' : 'Pacemaker takes it back';
+  const act = async (): Promise<void> => {
+    const result = await session.run(script, run.engine.signal);
+    if (result.code === 0) return;
+    throw new HastackError({
+      code: 'apply-failed',
+      host,
+      message: `${host}: ${lastWords(result)}`,
+      hint: 'do not switch it off; `hastack status` says what Pacemaker sees. Then run the same command again',
+    });
+  };
+  await stepOf(run, host, { name, act });
 }
 
 function groupWork({ desired, engine: { signal } }: Run, { sessions }: Connections): GroupWork {

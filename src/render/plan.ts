@@ -115,6 +115,10 @@ function notes(plan: Plan, style: Style): readonly string[] {
     }
     for (const [text, hosts] of byText) lines.push(style.dim(`  · ${printable(text)}  ${shortList(hosts)}`));
   }
+  if (plan.leftAlone !== undefined) {
+    lines.push('', style.bold('Made by hand, left alone'));
+    for (const { resource, what } of plan.leftAlone) lines.push(style.dim(`  · ${resource}: ${printable(what)}`));
+  }
   if (plan.unread.length > 0) {
     lines.push('', style.bold('Not read'));
     for (const { host, reason } of plan.unread) lines.push(style.yellow(`  ! ${host}: ${printable(reason)}`));

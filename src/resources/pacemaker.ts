@@ -78,7 +78,23 @@ export const pacemakerKind: ResourceKind<PacemakerDesired, PacemakerState> = {
     return { action: 'update', reason, diff };
   },
   apply: (desired, reading) => ({ text: applyScript(desired, reading), timeout: 120 }),
+  leftAlone: (desired, reading) =>
+    reading.known && desired.part === undefined ? ofOthers(merged(reading.state, desired)) : [],
 };
+
+function ofOthers(state: PacemakerState): readonly string[] {
+  const ours = tagged(state);
+  const named = (section: Section, word: string): readonly string[] =>
+    state.children
+      .flatMap(({ name, children }) => (name === section ? children.map(idOf) : []))
+      .filter((id) => (section === 'resources' ? !ours.has(id) : !id.startsWith(PREFIX)))
+      .map((id) => `${word} ${id}`);
+  return [
+    ...named('resources', 'resource'),
+    ...named('constraints', 'constraint'),
+    ...named('fencing-topology', 'fencing level'),
+  ];
+}
 
 /** The configuration with ours as desired and everything else as it was. */
 function merged(state: PacemakerState, desired: PacemakerDesired): PacemakerState {

@@ -19,9 +19,12 @@ import { unit } from '../../resources/unit.ts';
 import { hasMirror } from '../oslo/mirror.ts';
 import { mirrorMarkup, unitMarkup } from '../oslo/mirror-cib.ts';
 import { witnessOf } from '../oslo/witness.ts';
+import { hostLeaves, hostReturns } from './absence.ts';
 import { COROSYNC_CONF, COROSYNC_PORT, corosyncConf, linkUses } from './corosync.ts';
+import { resourceRecovery } from './failed-resources.ts';
 import { fenceDevices, isFenced, passwordScripts } from './fencing.ts';
 import { leaveAlone, watchAgain } from './leave-alone.ts';
+import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
 import { AUTHKEY, REMOTE_KEY, remoteNodes } from './remotes.ts';
 import { watchdogFencing } from './watchdog.ts';
 import { AGENT_PATH, UNIT_AGENT, cloneId, unitResource } from './unit-agent.ts';
@@ -49,17 +52,24 @@ export default component({
     { on: 'each', resources: joined },
     { on: 'one', resources: fencingFirst },
   ],
-  manages: { told, leaveAlone, watchAgain },
+  manages: { told, leaveAlone, watchAgain, hostLeaves, hostReturns, nodeRecovery, nodeReplacement },
+  recovery: resourceRecovery,
   health: () => [
     {
       name: 'Pacemaker has a majority',
-      script: `crm_mon --one-shot --exclude=all --include=summary 2>&1 | grep -o 'partition.*quorum' || { echo 'Pacemaker does not answer'; false; }
-[ "$(crm_node --quorum 2>/dev/null)" = 1 ]`,
+      // Not crm_mon, which works through the whole configuration: this is asked every second during a drill.
+      script: `case $(crm_node --quorum 2>/dev/null) in
+  1) echo 'partition with quorum' ;;
+  0) echo 'partition WITHOUT quorum'; false ;;
+  *) echo 'Pacemaker does not answer'; false ;;
+esac`,
     },
   ],
-  // Of a pair the quorum device votes too: simulate/rules/pacemaker.ts.
+  // A quorum device votes too: simulate/rules/pacemaker.ts.
   failure: ({ cluster }) =>
-    hasMirror(cluster) ? [] : { needs: majority, interruption: {}, survives: ['process-killed'] },
+    hasMirror(cluster) || witnessOf(cluster) !== undefined
+      ? []
+      : { needs: majority, interruption: {}, survives: ['process-killed'] },
 });
 
 function files(ctx: HostContext): readonly Resource[] {

@@ -43,10 +43,14 @@ export function isFenced(ctx: ClusterContext): boolean {
   return ctx.members('pacemaker').every(({ name }) => fenced.has(name));
 }
 
+export function passwordScript(host: string): string {
+  return `${PASSWORDS}/${host}`;
+}
+
 export function passwordScripts(ctx: ClusterContext): readonly Resource[] {
   return fencedHosts(ctx).map(({ host, password }) =>
     file({
-      path: `${PASSWORDS}/${host.name}`,
+      path: passwordScript(host.name),
       content: `#!/bin/sh\n# Written by hastack. Tells the fence agent the password of the board of ${host.name}.\n${sh`printf %s ${password}`}\n`,
       mode: '0700',
       secret: true,
@@ -91,14 +95,14 @@ function agentOf({ kind }: Bmc): string {
   return kind === 'ipmi' ? 'fence_ipmilan' : 'fence_redfish';
 }
 
-function parameters({ host, bmc, next }: Fenced): Readonly<Record<string, string>> {
+function parameters({ host, bmc, next }: Pick<Fenced, 'host' | 'bmc' | 'next'>): Readonly<Record<string, string>> {
   const redfish = { ssl_insecure: '1', ...(bmc.system === undefined ? {} : { systems_uri: systemUri(bmc.system) }) };
   const ipmi = { lanplus: '1', privlvl: 'operator' };
   return {
     ip: bmc.address,
     ipport: String(bmc.port),
     username: bmc.user,
-    password_script: `${PASSWORDS}/${host.name}`,
+    password_script: passwordScript(host.name),
     pcmk_host_list: host.name,
     ...(next === 'off' ? { pcmk_reboot_action: 'off' } : {}),
     ...(bmc.kind === 'ipmi' ? ipmi : redfish),
@@ -115,14 +119,14 @@ export interface BoardQuestion {
 /** How a program on a control host asks the board of a compute host by itself, by host. */
 export function boardQuestions(ctx: ClusterContext): ReadonlyMap<string, BoardQuestion> {
   const computes = isFenced(ctx) ? fencedHosts(ctx).filter(({ next }) => next === 'off') : [];
-  return new Map(
-    computes.map((fenced) => {
-      // What Pacemaker reads itself is unknown to the agent.
-      const own = Object.entries(parameters(fenced)).filter(([name]) => !name.startsWith('pcmk_'));
-      const lines = [...own, ['action', 'status']].map(([name, value]) => `${name}=${value}\n`);
-      return [fenced.host.name, { agent: agentOf(fenced.bmc), input: lines.join(''), isMember: fenced.isMember }];
-    }),
-  );
+  return new Map(computes.map(({ host, bmc, isMember }) => [host.name, { ...powerQuestion(host, bmc), isMember }]));
+}
+
+export function powerQuestion(host: Host, bmc: Bmc): Omit<BoardQuestion, 'isMember'> {
+  // What Pacemaker reads itself is unknown to the agent.
+  const own = Object.entries(parameters({ host, bmc, next: 'on' })).filter(([name]) => !name.startsWith('pcmk_'));
+  const lines = [...own, ['action', 'status']].map(([name, value]) => `${name}=${value}\n`);
+  return { agent: agentOf(bmc), input: lines.join('') };
 }
 
 function systemUri(system: string): string {

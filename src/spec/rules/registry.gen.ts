@@ -28,6 +28,7 @@ import notDeployable from './not-deployable.ts';
 import onTrial from './on-trial.ts';
 import overlappingNetworks from './overlapping-networks.ts';
 import promiseNotKept from './promise-not-kept.ts';
+import quorumDevice from './quorum-device.ts';
 import quorumMembership from './quorum-membership.ts';
 import reserveRoom from './reserve-room.ts';
 import roleWithoutEffect from './role-without-effect.ts';
@@ -78,6 +79,7 @@ export const SPEC_RULES = [
   onTrial,
   overlappingNetworks,
   promiseNotKept,
+  quorumDevice,
   quorumMembership,
   reserveRoom,
   roleWithoutEffect,
@@ -129,6 +131,7 @@ export type SpecRuleFile =
   | 'on-trial'
   | 'overlapping-networks'
   | 'promise-not-kept'
+  | 'quorum-device'
   | 'quorum-membership'
   | 'reserve-room'
   | 'role-without-effect'

@@ -69,6 +69,9 @@ function reason(
     return { severity: 'info', why: 'hastack runs where you start it', remediation: 'Take the role away.' };
   }
   if (service === undefined) {
+    if ((membersOf(cluster, 'pacemaker')?.length ?? 1) % 2 === 0 && !('qdevice' in cluster.services)) {
+      return { why: 'the spec names no quorum device', remediation: 'Write services: { qdevice: true }.' };
+    }
     const voters = membersOf(cluster, 'galera') ?? [];
     return {
       why: 'nothing asks a host without data for its vote',

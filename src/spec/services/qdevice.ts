@@ -1,7 +1,8 @@
-// A vote without data, for two servers.
+// A vote without data, for an even number of members of Pacemaker.
 import { service } from './service.ts';
 
 export default service({
   title: 'Corosync quorum device',
-  planned: true,
+  runsOn: ['arbiter'],
+  notRehearsed: true,
 });

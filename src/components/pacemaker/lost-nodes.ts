@@ -1,0 +1,122 @@
+// Hosts that Pacemaker misses. One that it cannot switch off holds up all that it would start elsewhere, and is reset whenever
+// its board answers again, also in the middle of a new installation.
+//
+// That such a host is off is said only on the operator's word (--without, host replace): what a board said a minute ago may be
+// of the moment between the off and the on of a reset.
+// Manual: stonith_admin(8), --confirm
+import type { ClusterContext } from '../../model/component.ts';
+import type { Recovery, RecoveryOptions, RecoveryStep, RecoveryVerdict } from '../../model/recovery.ts';
+import { sh } from '../../remote/shell.ts';
+import { startUnitScript } from '../../resources/unit-scripts.ts';
+import { hasMirror } from '../oslo/mirror.ts';
+import { ASK_CLUSTER, stateOf } from './cluster-state.ts';
+import { anyMember, readNodes, spokesman } from './evidence.ts';
+import type { NodeEvidence, NodeView } from './evidence.ts';
+
+/** A cluster that starts waits 20 s for members that are on their way; a silent compute host is missed after 25. */
+const NOTICE_SECONDS = 40;
+/** Pacemaker's stonith-timeout of 60 s, and the fifth that it adds. */
+const FENCING_SECONDS = 75;
+
+const NOTHING: RecoveryVerdict = { kind: 'nothing-to-do', left: [] };
+
+/** Of a pair with a mirror, drbd/recovery.ts does this. */
+export function nodeRecovery(ctx: ClusterContext): Recovery<NodeEvidence> | undefined {
+  if (hasMirror(ctx.cluster)) return undefined;
+  return {
+    id: 'pacemaker-nodes',
+    ...readNodes(ctx),
+    decide: (views, options) => ({
+      ...decideNodes(views, options),
+      evidence: (spokesman(views)?.cluster.nodes ?? [])
+        .filter(({ state }) => state !== 'online')
+        .map(({ host, state }) => `${host}: Pacemaker: ${state}`),
+    }),
+  };
+}
+
+export function nodeReplacement(ctx: ClusterContext, host: string): Recovery<NodeEvidence> | undefined {
+  const nodes = readNodes(ctx);
+  if (!nodes.hosts.includes(host)) return undefined;
+  return {
+    id: 'pacemaker-node',
+    ...nodes,
+    decide: (views, { waited }) => ({ ...decideReplacement(views, host, waited), evidence: [] }),
+  };
+}
+
+function decideNodes(views: readonly NodeView[], { without, waited }: RecoveryOptions): RecoveryVerdict {
+  const [start, ...starts] = views.filter(({ host }) => !without.includes(host)).flatMap(startStep);
+  if (start !== undefined) return { kind: 'steps', steps: [start, ...starts], warnings: [], left: [] };
+  const seen = spokesman(views);
+  if (seen === undefined) return noMajority(views, waited);
+  const unclean = views.filter(({ host }) => stateOf(seen.cluster, host) === 'unclean');
+  const off = unclean.find(({ host, read }) => !read && without.includes(host));
+  if (off !== undefined) return confirmOff(seen.host, off.host);
+  const [lost] = unclean;
+  if (lost === undefined) return NOTHING;
+  const hasFailed = seen.cluster.fencings.find(({ target }) => target === lost.host)?.status === 'failed';
+  if (!hasFailed && waited < FENCING_SECONDS) return { kind: 'wait', reason: `Pacemaker switches ${lost.host} off` };
+  return {
+    kind: 'refuse',
+    reason: `Pacemaker cannot switch ${lost.host} off${lost.read ? ', which still runs' : ''}, and starts nothing in its place`,
+    hint: `switch it off by hand, then \`hastack recover --without ${lost.host}\``,
+  };
+}
+
+function startStep(node: NodeView): readonly RecoveryStep[] {
+  if (!node.read || node.view.daemon !== 'stopped') return [];
+  const name = node.view.unit;
+  const script = { timeout: 210, text: startUnitScript({ name, startTimeout: 180 }) };
+  return [{ host: node.host, does: `start ${name}, which does not run`, script }];
+}
+
+/** The database does not need it, and is not kept waiting for long. A majority that stays away is told by the health check. */
+function noMajority(views: readonly NodeView[], waited: number): RecoveryVerdict {
+  const elects = views.some(
+    (each) =>
+      each.read &&
+      each.view.unit === 'pacemaker' &&
+      each.view.daemon === 'runs' &&
+      each.view.cluster?.controller === undefined,
+  );
+  return elects && waited < NOTICE_SECONDS ? { kind: 'wait', reason: 'Pacemaker elects who decides' } : NOTHING;
+}
+
+function decideReplacement(views: readonly NodeView[], host: string, waited: number): RecoveryVerdict {
+  // After a run that was cut it is the new one that the cluster speaks of.
+  if (views.some((each) => each.host === host && each.read && each.view.daemon === 'runs')) return NOTHING;
+  // Also without a majority: the new host may bring it, and would be fenced at that moment.
+  const seen = anyMember(views);
+  const state = seen && stateOf(seen.cluster, host);
+  if (seen === undefined || state === undefined) return NOTHING;
+  if (state === 'unclean') return confirmOff(seen.host, host);
+  if (state !== 'offline') {
+    const reason = `Pacemaker still hears of the old ${host}`;
+    if (waited < NOTICE_SECONDS) return { kind: 'wait', reason };
+    return { kind: 'refuse', reason, hint: 'switch it off: two servers with one name cannot be told apart' };
+  }
+  if (!seen.cluster.fencings.some(({ target, status }) => target === host && status === 'pending')) return NOTHING;
+  const reason = `Pacemaker still tries to switch ${host} off, which would hit the new one`;
+  if (waited < 2 * FENCING_SECONDS) return { kind: 'wait', reason };
+  return { kind: 'refuse', reason, hint: `run it again when \`crm_mon -1\` on ${seen.host} shows no pending fencing` };
+}
+
+function confirmOff(member: string, lost: string): RecoveryVerdict {
+  const step = {
+    host: member,
+    does: `tell Pacemaker that ${lost} is off`,
+    forgets: lost,
+    script: {
+      timeout: 120,
+      // The cluster takes a moment to write it down.
+      text: `${sh`timeout 50 stonith_admin --confirm ${lost}`} || exit 1
+for _ in $(seq 20); do
+  ${ASK_CLUSTER} | ${sh`grep -q ${`<node name="${lost}" .* unclean="true"`}`} || break
+  sleep 1
+done`,
+    },
+  };
+  const warning = `Pacemaker takes your word that the lost ${lost} is off: if it runs, what is started in its place runs twice, and instances ruin their disks`;
+  return { kind: 'steps', steps: [step], warnings: [warning], left: [] };
+}

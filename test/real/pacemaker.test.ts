@@ -1,0 +1,150 @@
+// What `status`, `plan`, `check --hosts`, `recover` and `maintenance` make of a real Pacemaker. On twins that are up, deployed to
+// and healthy, with `engine: pacemaker` and a board for each of at least three controllers. One of them is fenced:
+//   HASTACK_TWINS=examples/pacemaker-all.yaml npx vitest run --project real test/real/pacemaker.test.ts
+// With HASTACK_REPLACE=1 one is also wiped while it cannot be fenced, and replaced, which takes minutes more.
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import type { PacemakerOverview } from '../../src/components/pacemaker/overview.ts';
+import type { Status } from '../../src/flows/status.ts';
+import type { FindingReport } from '../../src/model/finding.ts';
+import type { Plan } from '../../src/model/resource.ts';
+import type { RecoverReport } from '../../src/operations/recover/report.ts';
+import { MINUTES, run, until } from './support/lab-tools.ts';
+
+const TWINS = process.env['HASTACK_TWINS'];
+const SPEC = resolve(TWINS ?? '');
+const HASTACK = resolve(import.meta.dirname, '..', '..', 'hastack');
+
+describe.skipIf(TWINS === undefined)('a cluster with Pacemaker', { timeout: 6 * MINUTES }, () => {
+  /** The member that decides, and another one. */
+  let stays = '';
+  let goes = '';
+
+  beforeAll(async () => {
+    await healthy();
+    const { controller, nodes } = await overview();
+    stays = controller ?? '';
+    goes = nodes.findLast(({ host, runs }) => host !== stays && runs.includes('memcached'))?.host ?? '';
+  }, 5 * MINUTES);
+
+  const disableFencing = async (): Promise<string> =>
+    on(stays, `crm_resource --resource fence-${goes} --meta --set-parameter target-role --parameter-value Stopped`);
+  const seenAs = async (state: string): Promise<void> =>
+    until(
+      `${goes} is ${state}`,
+      90,
+      async () => (await on(stays, 'crm_mon --output-as=xml')).match(`<node name="${goes}" .*${state}`) !== null,
+    );
+
+  it('check --hosts finds the one member that has a wrong password for a board', async () => {
+    const file = `/etc/hastack/fencing/${stays}`;
+    await on(goes, `sed -i '1a printf wrong; exit' ${file}`);
+    onTestFinished(async () => void (await on(goes, `sed -i '/^printf wrong; exit$/d' ${file}`)));
+    const { findings, undecided } = await json<FindingReport>('check', '--hosts');
+    expect([...findings, ...undecided].filter(({ rule }) => rule === 'host.fencing')).toMatchObject([
+      { severity: 'warning', message: expect.stringMatching(`^${goes} cannot fence ${stays}: `) },
+    ]);
+  });
+
+  it('status names a service that it has given up and a stopped fence device; recover starts both', async () => {
+    // As after a million failures: it is not tried there again before its failure-timeout.
+    await on(
+      goes,
+      `crm_resource --fail --resource memcached --node ${goes}
+attrd_updater --name 'fail-count-memcached#monitor_20000' --update INFINITY`,
+    );
+    await disableFencing();
+    await until('memcached is stopped', 30, async () =>
+      (await on(goes, 'systemctl show -P ActiveState memcached')).includes('inactive'),
+    );
+    const { failed, fencing } = await overview();
+    expect(failed).toContainEqual(expect.objectContaining({ resource: 'memcached', host: goes }));
+    expect(fencing.lacks).toContain(`fence-${goes} is told to stay stopped`);
+    const report = await json<RecoverReport>('recover');
+    expect(report).toMatchObject({ state: 'repaired', left: [] });
+    expect(report.steps.map(({ does }) => does).join('\n')).toMatch(/try memcached on[^]*start fence-/);
+    expect(await overview()).toMatchObject({ failed: [], fencing: { ready: true } });
+  });
+
+  it('plan names what was made by hand, and changes nothing', async () => {
+    const xml = `--xml-text '<rsc_location id="by-hand" rsc="fence-${goes}" node="${stays}" score="0"/>'`;
+    await on(stays, `cibadmin --create --scope constraints ${xml}`);
+    onTestFinished(async () => void (await on(stays, `cibadmin --delete ${xml}`)));
+    expect(await json<Plan>('plan')).toMatchObject({ changes: [], leftAlone: [{ what: 'constraint by-hand' }] });
+  });
+
+  it('leaves a host off whose plug is pulled in maintenance', async () => {
+    const { last } = (await overview()).fencing;
+    await hastack('maintenance', '--lab', '--yes', goes, SPEC);
+    await hastack('lab', 'power', 'off', '--spec', SPEC, goes);
+    // Nothing is to happen: a lost member is missed after 8 s.
+    await sleep(15_000);
+    const { nodes, fencing } = await overview();
+    await hastack('lab', 'power', 'on', '--spec', SPEC, goes);
+    await hastack('maintenance', '--lab', '--yes', '--end', goes, SPEC);
+    expect(nodes).toContainEqual({ host: goes, state: 'offline', runs: [] });
+    expect(fencing.last).toEqual(last);
+  });
+
+  it('asks for the word of the operator while a host cannot be fenced, and says why it was when it could', async () => {
+    await disableFencing();
+    await hastack('lab', 'power', 'off', '--spec', SPEC, goes);
+    await seenAs('unclean="true"');
+    const { steps } = await json<RecoverReport>('recover', '--dry-run', '--without', goes);
+    const { left } = await json<RecoverReport>('recover', '--dry-run');
+    await on(stays, `cibadmin --delete --xpath "//primitive[@id='fence-${goes}']/meta_attributes"`);
+    expect(steps[0]?.does).toBe(`tell Pacemaker that ${goes} is off`);
+    expect(left.join('\n')).toContain(`Pacemaker cannot switch ${goes} off`);
+    await seenAs('online="true" .*unclean="false"');
+    await healthy();
+    expect((await overview()).fencing).toMatchObject({
+      ready: true,
+      last: { host: goes, why: 'peer is no longer part of the cluster' },
+    });
+  });
+
+  it.skipIf(process.env['HASTACK_REPLACE'] === undefined)(
+    'replaces a host that could not be fenced',
+    { timeout: 30 * MINUTES },
+    async () => {
+      await disableFencing();
+      await hastack('lab', 'wipe', '--spec', SPEC, goes);
+      await seenAs('unclean="true"');
+      await hastack('lab', 'up', SPEC);
+      await hastack('host', 'replace', '--lab', goes, SPEC);
+      await hastack('recover', '--lab', SPEC);
+      await healthy();
+      expect((await overview()).fencing.last).toMatchObject({ host: goes, why: 'somebody confirmed that it is off' });
+    },
+  );
+});
+
+async function hastack(...words: readonly string[]): Promise<string> {
+  return (await run(HASTACK, words, { maxBuffer: 64 * 1024 * 1024 })).stdout;
+}
+
+/** Exit status 1 is a verdict, and comes with its document. */
+async function json<T>(...words: readonly string[]): Promise<T> {
+  const text = await hastack(...words, '--lab', '--json', SPEC).catch(
+    (error: Error & { readonly code: number; readonly stdout: string }) => {
+      if (error.code === 1) return error.stdout;
+      throw error;
+    },
+  );
+  return JSON.parse(text) as T;
+}
+
+async function on(host: string, script: string): Promise<string> {
+  return hastack('lab', 'shell', '--spec', SPEC, host, '--', 'sh', '-ec', script);
+}
+
+async function overview(): Promise<PacemakerOverview> {
+  const { pacemaker } = await json<Status>('status');
+  if (pacemaker === undefined) throw new Error('status says nothing of Pacemaker');
+  return pacemaker;
+}
+
+async function healthy(): Promise<void> {
+  await until('all is healthy', 240, async () => (await json<Status>('status')).healthy);
+}
