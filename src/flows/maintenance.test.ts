@@ -45,6 +45,8 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>()) {
       const lock = /echo (taken|renewed|released)/.exec(text)?.[1];
       if (lock !== undefined) return said(lock);
       if (text.startsWith('ls -1 /var/lib/hastack/marks')) return said(out.has(host) ? 'drained-keystone\n' : '');
+      if (text.includes('systemctl stop pacemaker')) did.push(`${host} leaves`);
+      if (text.includes('systemctl start pacemaker')) did.push(`${host} returns`);
       if (text.includes('systemctl reboot')) {
         did.push(`reboot ${host}`);
         boots.set(host, (boots.get(host) ?? 0) + 1);
@@ -149,4 +151,15 @@ it('says what waits on each host', async () => {
   const waits = await waitingFlow(wellHosts().input);
   expect(waits).toContainEqual({ host: 'ctl2', updates: ['libssl3t64'], kernel: '6.12.48+deb13-amd64' });
   expect(waits).toContainEqual({ host: 'ctl1', updates: [], kernel: undefined });
+});
+
+it('Pacemaker lets a host go that may be switched off, and takes it back before it is used', async () => {
+  const world = wellHosts();
+  const bmc = { kind: 'redfish', address: 'board.invalid', port: 443, user: 'hastack' } as const;
+  const hosts = cluster.hosts.map((host) => ({ ...host, bmc }));
+  const fenced = { ...cluster, hosts, services: { ...cluster.services, pacemaker: { hosts: HOSTS } } };
+  const input = { ...world.input, cluster: fenced, access: { bmc: { password: 'of the board' } } };
+  await tend({ ...world, input }, { work: 'leave', hosts: ['ctl1'] });
+  await tend({ ...world, input }, { work: 'return', hosts: ['ctl1'] });
+  expect([...new Set(world.did)]).toEqual(['drain', 'ctl1 leaves', 'ctl1 returns', 'use']);
 });

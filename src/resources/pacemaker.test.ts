@@ -57,6 +57,12 @@ describe('what Pacemaker is told to run', () => {
     expect(pacemakerKind.diff(wanted(), read(MINE))).toBeUndefined();
   });
 
+  it('names what others added, and nothing of ours that goes', () => {
+    const nothing = { ...wanted(), resources: [], constraints: [] };
+    for (const desired of [wanted(), nothing])
+      expect(pacemakerKind.leftAlone?.(desired, read(MINE))).toEqual(['resource printer', 'constraint by-hand']);
+  });
+
   it('names what restarts, and changes only ours', () => {
     const difference = pacemakerKind.diff(wanted('mysql.service'), read(MINE));
     expect(difference?.reason).toBe('what Pacemaker is told to run differs; it restarts database');

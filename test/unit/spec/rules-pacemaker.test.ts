@@ -1,0 +1,59 @@
+// The quorum device of a cluster with four members: when it is asked for, and what is deployed for it.
+import { expect, it } from 'vitest';
+import { COMPONENTS } from '../../../src/components/registry.gen.ts';
+import { clusterComponents, desiredState } from '../../../src/phases/desired.ts';
+import { checkSpec, requireCluster } from '../../../src/spec/check.ts';
+import { fakeIdentity } from '../../support/fake-identity.ts';
+import { CTL4, GOOD, expectFound, expectMended } from '../../support/spec-rules.ts';
+import type { RuleCase } from '../../support/spec-rules.ts';
+
+const TIE1 = CTL4.replace('ctl4', 'tie1').replace('control', 'arbiter').replace('r4', 'r5').replaceAll('.14', '.15');
+const ENGINE = ['  tiers:', '  engine: pacemaker\n  tiers:'] as const;
+const FOUR = ['availability:', `${CTL4}\navailability:`] as const;
+const TIE = ['availability:', `${TIE1}\navailability:`] as const;
+const DEVICE = ['  keystone: {', '  qdevice: true\n  keystone: {'] as const;
+
+const CASES: readonly RuleCase[] = [
+  {
+    rule: 'quorum-device',
+    why: 'four members without one',
+    edits: [ENGINE, FOUR],
+    line: 'hosts:',
+    says: /4 members .* no quorum device/,
+    follow: [TIE, DEVICE],
+  },
+  {
+    rule: 'quorum-device',
+    why: 'on a member',
+    edits: [ENGINE, FOUR, TIE, DEVICE, ['qdevice: true', 'qdevice: { hosts: [ctl1] }']],
+    line: 'qdevice:',
+    says: /on ctl1, a member/,
+    follow: [['[ctl1]', '[tie1]']],
+  },
+  {
+    rule: 'quorum-device',
+    why: 'three members with one',
+    edits: [ENGINE, DEVICE],
+    line: 'qdevice:',
+    says: /this cluster has 3/,
+    follow: [['qdevice: true', 'qdevice: false']],
+  },
+];
+
+it.each(CASES)('$rule: $why', (test) => {
+  expectFound(test);
+  expectMended(test);
+});
+
+it('every member asks the arbiter for its vote', () => {
+  const text = [ENGINE, FOUR, TIE, DEVICE].reduce((spec: string, [from, to]) => spec.replace(from, to), GOOD);
+  const cluster = requireCluster(checkSpec(text, 'four.yaml'));
+  const deployed = clusterComponents(cluster, COMPONENTS);
+  const { components } = desiredState(cluster, deployed, fakeIdentity(cluster, deployed));
+  const steps = components.flatMap((component) => component.steps);
+  const on = (host: string): string =>
+    JSON.stringify(steps.flatMap((step) => (step.on === 'each' ? (step.resources.get(host) ?? []) : [])));
+  expect(on('tie1')).toContain('unit:corosync-qnetd');
+  expect(on('ctl4')).toContain('unit:corosync-qdevice');
+  expect(on('ctl4')).toContain('host: 10.2.0.15');
+});
