@@ -50,7 +50,8 @@ export interface Fencing {
   readonly at: string;
 }
 
-export const ASK_CLUSTER = 'timeout 20 crm_mon --one-shot --inactive --output-as=xml 2>/dev/null';
+export const ASK_CLUSTER =
+  'timeout 20 crm_mon --one-shot --inactive --exclude=operations,failcounts,bans --output-as=xml 2>/dev/null';
 
 /** Undefined: Pacemaker does not run there, or its answer was cut off. */
 export function parseClusterState(output: string): ClusterState | undefined {

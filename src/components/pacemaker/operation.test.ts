@@ -13,7 +13,7 @@ import { overviewOf, parseMember } from './overview.ts';
 
 const WELL = readFileSync(new URL('testing/after-fencing.xml', import.meta.url), 'utf8');
 const OFF = WELL.replace('id="cmp1" online="true"', 'id="cmp1" online="false"');
-const UNCLEAN = OFF.replace('unclean="false"', 'unclean="true"').replace('status="success"', 'status="failed"');
+const UNCLEAN = OFF.replace('unclean="false"', 'unclean="true"').replaceAll('status="success"', 'status="failed"');
 const DISABLED = WELL.replace('id="fence-ctl2"', '$& target_role="Stopped"');
 const MINORITY = UNCLEAN.replace('with_quorum="true"', 'with_quorum="false"');
 
@@ -48,7 +48,7 @@ describe('status', () => {
   });
 
   it('takes the reason of the host that was fenced, and its time in any zone', () => {
-    const reply = `${WELL.replace('stonith_admin', 'pacemaker-controld').replace('874Z', '874 +01:00')}
+    const reply = `${WELL.replaceAll('stonith_admin', 'pacemaker-controld').replace('874Z', '874 +01:00')}
 journal  warning: Remote node cmp1 will be fenced: remote connection is unrecoverable
 journal  warning: Remote node cmp11 will be fenced: fencing was requested`;
     const last = { host: 'cmp1', at: '2026-12-25T00:12:11.719Z', why: 'remote connection is unrecoverable' };
@@ -101,7 +101,7 @@ describe('recover', () => {
     expect(decided(nodes, UNCLEAN, { cmp1: 'away', without: ['cmp1'] })).toBe('tell Pacemaker that cmp1 is off');
     expect(decided(nodes, UNCLEAN, { cmp1: 'away' })).toBe('refuse');
     expect(decided(nodes, UNCLEAN, { without: ['cmp1'] })).toBe('refuse');
-    expect(decided(nodes, UNCLEAN.replace('"failed"', '"pending"'), { cmp1: 'away' })).toBe('wait');
+    expect(decided(nodes, UNCLEAN.replaceAll('"failed"', '"pending"'), { cmp1: 'away' })).toBe('wait');
   });
 
   it('starts a daemon, unless its host is in maintenance or blank', () => {
@@ -131,7 +131,7 @@ describe('host replace', () => {
   it('goes on only when nobody wants to fence the host any more', () => {
     const blank = { cmp1: 'absent' };
     expect(decided(replacement, UNCLEAN, blank)).toBe('tell Pacemaker that cmp1 is off');
-    expect(decided(replacement, OFF.replace('"success"', '"pending"'), blank)).toBe('wait');
+    expect(decided(replacement, OFF.replaceAll('"success"', '"pending"'), blank)).toBe('wait');
     expect(decided(replacement, OFF, blank)).toBe('nothing');
   });
 

@@ -1,8 +1,8 @@
-<pacemaker-result api-version="2.38" request="crm_mon --one-shot --inactive --output-as=xml">
+<pacemaker-result api-version="2.38" request="crm_mon --one-shot --inactive --exclude=operations,failcounts,bans --output-as=xml">
   <summary>
     <stack type="corosync" pacemakerd-state="running"/>
     <current_dc present="true" version="3.0.0-3.0.0" name="ctl3" id="2573" with_quorum="true" mixed_version="false"/>
-    <last_update time="Fri Dec 25 01:12:14 2026" origin="ctl3"/>
+    <last_update time="Fri Dec 25 01:21:23 2026" origin="ctl3"/>
     <last_change time="Fri Dec 25 01:06:22 2026" user="root" client="root" origin="ctl2"/>
     <nodes_configured number="5"/>
     <resources_configured number="157" disabled="0" blocked="0"/>
@@ -52,6 +52,7 @@
     </clone>
   </resources>
   <fence_history>
+    <fence_event action="on" target="cmp1" client="stonith_admin.26041" origin="ctl3" status="success" delegate="ctl3" completed="2026-12-25 01:14:56.823877Z"/>
     <fence_event action="off" target="cmp1" client="stonith_admin.23670" origin="ctl3" status="success" delegate="ctl3" completed="2026-12-25 01:12:11.719874Z"/>
   </fence_history>
   <status code="0" message="OK"/>
