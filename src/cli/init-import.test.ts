@@ -266,6 +266,27 @@ enable_ceph_rgw: yes
   expect(out + text).not.toContain(KEY);
 });
 
+it('keeps the ratios of Kolla-Ansible and the external card of a host that differs, and names other options', async () => {
+  mkdirSync(join(folder, 'site/config/nova'), { recursive: true });
+  file(
+    'site/config/nova.conf',
+    '[DEFAULT]\ncpu_allocation_ratio = 3.0\nram_allocation_ratio = 1.2\n[x]\npassword = hidden\n',
+  );
+  file('site/config/nova/nova-compute.conf', '[DEFAULT]\ncpu_allocation_ratio = 6.0\n');
+  const globals = file('site/globals.yml', 'network_interface: bond0\n');
+  const hosts = `[control]
+192.0.2.[11:12] neutron_external_interface=bond1
+192.0.2.13 neutron_external_interface=eth7
+[network:children]
+control
+`;
+  const { out, text } = await init('--from-kolla', globals, '--inventory', file('site/hosts', hosts));
+  expect(text).toContain('nova.conf: { DEFAULT: { cpu_allocation_ratio: 6.0, ram_allocation_ratio: 1.2 } }');
+  expect(text.match(/\S+ \}, interfaces: .*/g)).toEqual(['192.0.2.13 }, interfaces: { physnet1: eth7 } }']);
+  expect(out).toContain('config/nova.conf:5:1: write below config what you still need of: password\n');
+  expect(out + text).not.toContain('hidden');
+});
+
 it.each([
   [['--inventory', 'x'], '--inventory has no effect without --from-kolla'],
   [['--from-kolla', 'x'], '--from-kolla needs the inventory too'],

@@ -8,6 +8,7 @@ import { parseAddress } from '../addresses.ts';
 import type { FoundCloud, FoundHost, FoundProvider, FoundVip, Said } from './found.ts';
 import { keptCeph } from './kolla-ceph.ts';
 import type { CustomConfig } from './kolla-ceph.ts';
+import { keptOptions } from './kolla-options.ts';
 import { missingIn } from './kolla-missing.ts';
 import { Settings } from './kolla-settings.ts';
 import { cephServices, newCephOn } from './services.ts';
@@ -26,21 +27,19 @@ export function readKolla(globals: File, inventory: File, config: CustomConfig):
   const flat = parseYamlFlat(globals.text, globals.path);
   const settings = new Settings(flat.document);
   const { document, problems } = parseInventory(inventory.text, inventory.path);
-  const unread = [
-    ...flat.problems.map((problem) => ({ ...problem, file: globals.path })),
-    ...problems.map((problem) => ({ ...problem, file: inventory.path })),
-  ];
   const all = placedHosts(document);
   const controllers = all.filter(({ roles }) => roles.includes('control')).length;
   const ceph = keptCeph(settings, config);
   const stores = ceph === undefined && (settings.isOn('enable_cinder', false) || controllers > 1);
   const placed = all.filter(({ roles }) => stores || roles.some((role) => role !== 'storage'));
   const card = usual(placed.map(({ host }) => settings.of(host, 'network_interface')));
+  const providers = providersOf(settings, placed);
+  const options = keptOptions(settings, config);
   return {
     deployer: 'Kolla-Ansible',
-    hosts: placed.map((each) => hostOf(settings, each, { card, stores })),
+    hosts: placed.map((each) => hostOf(settings, each, { card, stores, providers })),
     ...(card === undefined ? {} : { card: { value: card, from: 'network_interface' } }),
-    providers: providersOf(settings, placed),
+    providers,
     apart: apartOf(settings, placed, card),
     ...vipsOf(settings, placed),
     services: [
@@ -49,11 +48,13 @@ export function readKolla(globals: File, inventory: File, config: CustomConfig):
         : cephServices(ceph.said, controllers)),
       ...servicesOf(settings),
     ],
-    config: configOf(settings),
+    config: options.lines,
     more: userOf(placed),
     lost: [
-      ...unread.map(({ message, ...at }) => ({ at, message })),
+      ...flat.problems.map(({ message, ...at }) => ({ at: { ...at, file: globals.path }, message })),
+      ...problems.map(({ message, ...at }) => ({ at: { ...at, file: inventory.path }, message })),
       ...(ceph?.lost ?? []),
+      ...options.lost,
       ...all
         .filter((each) => !placed.includes(each))
         .map(({ host }) => ({
@@ -103,17 +104,24 @@ function placedHosts({ hosts, groups }: Inventory): readonly Placed[] {
 interface Common {
   readonly card: string | undefined;
   readonly stores: boolean;
+  readonly providers: readonly FoundProvider[];
 }
 
-function hostOf(settings: Settings, { host, roles }: Placed, { card, stores }: Common): FoundHost {
+function hostOf(settings: Settings, { host, roles }: Placed, { card, stores, providers }: Common): FoundHost {
   const { ansible_host: given, ansible_ssh_host: old } = host.variables;
   const address = [given, old, host.name].map((text) => parseAddress(text ?? '')).find((each) => each !== undefined);
   const own = settings.of(host, 'network_interface');
+  const outer = settings.of(host, 'neutron_external_interface')?.split(',') ?? [];
+  const others = providers.flatMap(({ name, card: most, onCompute }, index) => {
+    const port = outer[index]?.trim();
+    const carries = roles.includes('network') || (onCompute && roles.includes('compute'));
+    return carries && port !== undefined && port !== most ? [[name, port] as const] : [];
+  });
   return {
     name: host.name,
     ...(address === undefined || address.startsWith('127.') ? {} : { address }),
     roles: stores ? roles : roles.filter((role) => role !== 'storage'),
-    ...(own === undefined || own === card ? {} : { cards: { management: own } }),
+    cards: { ...(own === undefined || own === card ? {} : { management: own }), ...Object.fromEntries(others) },
   };
 }
 
@@ -180,7 +188,9 @@ function vip(address: Said | undefined, card: string | undefined, dnsName?: Said
 function newCeph(settings: Settings): Said {
   const from = settings.isOn('enable_ceph', false)
     ? 'enable_ceph: a new Ceph, not the one of before (that would be existing: { config: ceph.conf })'
-    : 'enable_cinder';
+    : settings.isOn('enable_cinder', false)
+      ? 'enable_cinder'
+      : 'new: all controllers need the same images';
   return newCephOn(from);
 }
 
@@ -197,13 +207,6 @@ function servicesOf(settings: Settings): readonly Said[] {
     ...(distributed === undefined ? [] : [{ value: 'neutron: { dvr: true }', from: distributed }]),
     ...off.map((name) => ({ value: `${name}: false`, from: `enable_${name}` })),
   ];
-}
-
-function configOf(settings: Settings): readonly Said[] {
-  const mode = settings.said('nova_libvirt_cpu_mode');
-  return mode === undefined
-    ? []
-    : [{ value: `nova.conf: { libvirt: { cpu_mode: ${JSON.stringify(mode.value)} } }`, from: mode.from }];
 }
 
 function userOf(placed: readonly Placed[]): readonly Said[] {

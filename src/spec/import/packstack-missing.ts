@@ -25,6 +25,8 @@ export const MISSING: readonly Missing[] = [
   { key: 'LBAAS_INSTALL', when: ON, says: `load balancers for users (Octavia today), ${NOT_YET}` },
   { key: 'NEUTRON_FWAAS', when: ON, says: `firewalls on routers, ${NOT_YET}; security groups are there` },
   { key: 'NEUTRON_VPNAAS', when: ON, says: `VPN on routers, ${NOT_YET}` },
+  { key: 'NEUTRON_METERING_AGENT_INSTALL', when: ON, says: `counting the traffic of routers, ${NOT_YET}` },
+  { key: 'NEUTRON_ML2_TENANT_NETWORK_TYPES', when: /^(?:vlan|flat)/i, says: 'networks that users make are tunnels here; below cloud a network can be given a VLAN' },
   { key: 'NAGIOS_INSTALL', when: ON, says: 'Nagios: monitoring below services sends mails' },
   { key: 'VMWARE_BACKEND', when: ON, says: 'instances on VMware: they run on KVM here' },
   { key: 'KEYSTONE_IDENTITY_BACKEND', when: /^ldap$/i, says: 'users from LDAP: write the options below config: { keystone.conf: ... }' },
