@@ -11,6 +11,9 @@ export interface LostInstance {
   readonly name: string;
   readonly project: string;
   readonly flavor: string;
+  /** Undefined: it began from a volume. */
+  readonly image: string | undefined;
+  readonly metadata: Readonly<Record<string, string>>;
   readonly networks: readonly string[];
   readonly groups: readonly string[];
   /** Volumes, that with the system first; undefined there: the system is on a disk of Nova. */
@@ -22,7 +25,8 @@ interface Server {
   readonly id: string;
   readonly name: string;
   readonly tenant_id: string;
-  readonly image: unknown;
+  readonly image: '' | { readonly id: string };
+  readonly metadata: Readonly<Record<string, string>>;
   readonly flavor: { readonly id: string };
   readonly security_groups?: readonly { readonly name: string }[];
   readonly 'OS-EXT-SRV-ATTR:root_device_name'?: string | null;
@@ -47,6 +51,8 @@ export async function findInstance(session: Session, wanted: string, signal?: Ab
     name: server.name,
     project: server.tenant_id,
     flavor: server.flavor.id,
+    image: server.image === '' ? undefined : server.image.id,
+    metadata: server.metadata,
     networks: interfaceAttachments.map((each) => each.net_id),
     groups: [...new Set((server.security_groups ?? []).map(({ name }) => name))],
     system,

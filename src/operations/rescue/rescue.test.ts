@@ -19,7 +19,13 @@ let did: string[];
 beforeEach(() => {
   did = [];
   volumes = [];
-  const common = { status: 'ERROR', tenant_id: 'physics', flavor: { id: 'small' }, addresses: {}, metadata: {} };
+  const common = {
+    status: 'ERROR',
+    tenant_id: 'physics',
+    flavor: { id: 'small' },
+    addresses: {},
+    metadata: { HA_Priority: '3' },
+  };
   const groups = [{ name: 'default' }, { name: 'default' }];
   servers = [
     { ...common, id: 'a', name: 'web', image: { id: 'debian' }, security_groups: groups },
@@ -44,6 +50,8 @@ function answer({ method = 'GET', path, body }: ApiCall): unknown {
   if (path.startsWith('/os-services')) return { services: [{ cluster: 'campus@rbd' }] };
   if (path === '/volumes/detail') return { volumes };
   if (path === '/servers/detail') return { servers };
+  if (path === '/images/debian') return { name: 'debian', os_hidden: false, hw_firmware_type: 'uefi' };
+  if (path.endsWith('/action')) return Object.assign(volumes[0] ?? {}, { image: made?.['metadata'] });
   if (method === 'POST') {
     const table = path === '/servers' ? servers : volumes;
     const row = { ...made, id: `new-${table.length}`, status: path === '/servers' ? 'ACTIVE' : 'available', addresses: { lan: [{ addr: '10.0.0.9' }] } }; // prettier-ignore
@@ -80,7 +88,7 @@ it('copies the disk that Nova kept, and gives the role in the project back', asy
   const rescued = await rescueInstance(place, await findInstance(session, 'a'));
   expect(rescued).toMatchObject({ name: 'web-rescued', addresses: ['10.0.0.9'] });
   const role = '/projects/physics/users/admin/roles/admin';
-  const made = ['copy the disk of a', 'POST /manageable_volumes', 'POST /servers'];
+  const made = ['copy the disk of a', 'POST /manageable_volumes', 'POST /volumes/new-0/action', 'POST /servers'];
   expect(did).toEqual([`PUT ${role}`, ...made, `DELETE ${role}`]);
   expect(volumes[0]).toMatchObject({ cluster: 'campus@rbd#rbd', ref: { 'source-name': 'copy-of-a' } });
   expect(servers.at(-1)).toMatchObject({ flavorRef: 'small', security_groups: [{ name: 'default' }] });
@@ -101,4 +109,16 @@ it('copies volumes, that of the system first, and nothing twice', async () => {
   servers.pop();
   await rescueInstance(place, lost);
   expect(did.filter((each) => each.startsWith('POST')).length).toBe(count + 1);
+});
+
+it('boots as the old one did, with its properties, and copies its disk once', async () => {
+  const lost = await findInstance(session, 'a');
+  await rescueInstance(place, lost);
+  expect(volumes[0]?.['image']).toEqual({ hw_firmware_type: 'uefi' });
+  expect(servers.pop()).toMatchObject({ metadata: { HA_Priority: '3' } });
+  const told: string[] = [];
+  await rescueInstance({ ...place, tell: (what) => told.push(what) }, { ...lost, image: 'deleted', networks: [] });
+  expect(did.filter((each) => each.startsWith('copy'))).toHaveLength(1);
+  expect(told.join()).toContain('its image is gone');
+  expect(servers.at(-1)).toMatchObject({ networks: 'none' });
 });

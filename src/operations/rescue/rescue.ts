@@ -4,11 +4,12 @@
 import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import type { Clock } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
-import { isStatus } from '../../openstack/api-error.ts';
+import { listAll } from '../../openstack/pages.ts';
 import type { Session } from '../../openstack/session.ts';
+import { withVisits } from '../../openstack/visits.ts';
 import { COMPUTE } from './found.ts';
 import type { LostInstance } from './found.ts';
-import { COPIED_FROM, copyVolume, takeAsVolume } from './volumes.ts';
+import { COPIED_FROM, bootLike, copyVolume, takeAsVolume } from './volumes.ts';
 
 export interface RescuePlace {
   readonly admin: Session;
@@ -40,17 +41,18 @@ interface Server {
 const START_MS = 10 * 60_000;
 
 export async function rescueInstance(place: RescuePlace, lost: LostInstance): Promise<Rescued> {
-  const endRole = await roleIn(place, lost.project);
-  try {
-    const owner = await place.sessionIn(lost.project);
+  return withVisits(place, async (enter) => {
+    const owner = await enter(lost.project);
     const began = (await serversOf(owner, place.signal)).find(({ metadata }) => metadata[COPIED_FROM] === lost.id);
-    if (began !== undefined) return await running(place, owner, began.id);
+    if (began !== undefined) return running(place, owner, began.id);
     const copies = { owner, clock: place.clock, signal: place.signal, name: nameOf(lost) };
     place.tell(`copying the disk of ${lost.name}`);
     const system =
       lost.system === undefined
-        ? await takeAsVolume(copies, lost.id, await place.copyDisk(lost.id))
+        ? await takeAsVolume(copies, lost.id, async () => place.copyDisk(lost.id))
         : await copyVolume(copies, lost.system);
+    if (lost.image !== undefined && !(await bootLike(copies, system, lost.image)))
+      place.tell('its image is gone, which said what it boots with: it gets BIOS and a virtio disk');
     const data: string[] = [];
     for (const volume of lost.volumes) {
       place.tell(`copying its volume ${volume}`);
@@ -58,45 +60,25 @@ export async function rescueInstance(place: RescuePlace, lost: LostInstance): Pr
       data.push(await copyVolume(copies, volume));
     }
     place.tell(`starting ${nameOf(lost)}`);
-    return await running(place, owner, await make(owner, lost, [system, ...data]));
-  } finally {
-    await endRole();
-  }
+    return running(place, owner, await make(owner, lost, [system, ...data]));
+  });
 }
 
 function nameOf({ name }: LostInstance): string {
   return `${name}-rescued`;
 }
 
-/** Only members of a project, and its administrators, may make something in it. */
-async function roleIn({ admin, signal }: RescuePlace, project: string): Promise<() => Promise<void>> {
-  const { roles } = await admin.request<{ readonly roles: readonly { readonly id: string }[] }>('identity', {
-    path: '/roles?name=admin',
-    signal,
-  });
-  const path = `/projects/${project}/users/${admin.userId}/roles/${roles[0]?.id ?? ''}`;
-  try {
-    await admin.request('identity', { method: 'HEAD', path, signal });
-    return async () => undefined;
-  } catch (error) {
-    if (!isStatus(error, 404)) throw error;
-  }
-  await admin.request('identity', { method: 'PUT', path, signal });
-  return async () => admin.request('identity', { method: 'DELETE', path });
-}
-
 async function serversOf(owner: Session, signal?: AbortSignal): Promise<readonly Server[]> {
-  const call = { path: '/servers/detail', version: COMPUTE, signal };
-  return (await owner.request<{ readonly servers: readonly Server[] }>('compute', call)).servers;
+  return listAll<Server>(owner, 'compute', { path: '/servers/detail', key: 'servers', version: COMPUTE, signal });
 }
 
 async function make(owner: Session, lost: LostInstance, volumes: readonly string[]): Promise<string> {
   const server = {
     name: nameOf(lost),
     flavorRef: lost.flavor,
-    networks: lost.networks.map((uuid) => ({ uuid })),
+    networks: lost.networks.length === 0 ? 'none' : lost.networks.map((uuid) => ({ uuid })),
     security_groups: lost.groups.map((name) => ({ name })),
-    metadata: { [COPIED_FROM]: lost.id },
+    metadata: { ...lost.metadata, [COPIED_FROM]: lost.id },
     block_device_mapping_v2: volumes.map((uuid, index) => ({
       uuid,
       source_type: 'volume',

@@ -3,6 +3,8 @@
 import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import type { Clock } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
+import { isStatus } from '../../openstack/api-error.ts';
+import { listAll } from '../../openstack/pages.ts';
 import type { Session } from '../../openstack/session.ts';
 
 /** On copies, and on the instance that they are made for. */
@@ -30,11 +32,11 @@ const COPY_MS = 12 * 3600_000;
 
 /** Resolves with the id of the copy. */
 export async function copyVolume(place: CopyPlace, source: string): Promise<string> {
-  return copied(place, source, { path: '/volumes', volume: { source_volid: source } });
+  return copied(place, source, { path: '/volumes', volume: async () => ({ source_volid: source }) });
 }
 
-/** `image`: of Ceph, in the pool of the volumes. */
-export async function takeAsVolume(place: CopyPlace, instance: string, image: string): Promise<string> {
+/** `copy` makes an image of Ceph in the pool of the volumes, and resolves with its name. */
+export async function takeAsVolume(place: CopyPlace, instance: string, copy: () => Promise<string>): Promise<string> {
   const { owner, signal } = place;
   const { pools } = await owner.request<{ readonly pools: readonly Pool[] }>('volume', {
     path: '/scheduler-stats/get_pools?detail=true',
@@ -50,9 +52,27 @@ export async function takeAsVolume(place: CopyPlace, instance: string, image: st
   const where = services.some(({ cluster }) => cluster === pool.split('#')[0]) ? { cluster: pool } : { host: pool };
   return copied(place, instance, {
     path: '/manageable_volumes',
-    volume: { ...where, ref: { 'source-name': image }, bootable: true },
+    volume: async () => ({ ...where, ref: { 'source-name': await copy() }, bootable: true }),
   });
 }
+
+/** Nova takes firmware and controllers from what a volume says of its image. False: the image is gone. */
+export async function bootLike({ owner, signal }: CopyPlace, volume: string, image: string): Promise<boolean> {
+  let said: Readonly<Record<string, unknown>>;
+  try {
+    said = await owner.request('image', { path: `/images/${image}`, signal });
+  } catch (error) {
+    if (isStatus(error, 404)) return false;
+    throw error;
+  }
+  const machine = Object.entries(said).filter(([key]) => OF_THE_MACHINE.test(key));
+  const body = { 'os-set_image_metadata': { metadata: Object.fromEntries(machine) } };
+  if (machine.length > 0)
+    await owner.request('volume', { method: 'POST', path: `/volumes/${volume}/action`, body, signal });
+  return true;
+}
+
+const OF_THE_MACHINE = /^(?:hw_\w+|os_(?:type|distro|secure_boot)|architecture|img_config_drive)$/;
 
 interface Pool {
   /** `ctl1@rbd#rbd` */
@@ -62,27 +82,18 @@ interface Pool {
 
 interface Making {
   readonly path: string;
-  readonly volume: object;
+  /** Asked only when there is no copy yet. */
+  readonly volume: () => Promise<object>;
 }
 
 async function copied({ owner, clock, signal, name }: CopyPlace, source: string, making: Making): Promise<string> {
-  const { volumes } = await owner.request<{ readonly volumes: readonly Volume[] }>('volume', {
-    path: '/volumes/detail',
-    signal,
-  });
-  const there = volumes.find(({ metadata }) => metadata?.[COPIED_FROM] === source);
-  const volume = { name, metadata: { [COPIED_FROM]: source }, ...making.volume };
-  const { id } =
-    there ??
-    (
-      await owner.request<{ readonly volume: Volume }>('volume', {
-        method: 'POST',
-        path: making.path,
-        version: MANAGEABLE,
-        body: { volume },
-        signal,
-      })
-    ).volume;
+  const volumes = await listAll<Volume>(owner, 'volume', { path: '/volumes/detail', key: 'volumes', signal });
+  const make = async (): Promise<Volume> => {
+    const volume = { name, metadata: { [COPIED_FROM]: source }, ...(await making.volume()) };
+    const call = { method: 'POST', path: making.path, version: MANAGEABLE, body: { volume }, signal } as const;
+    return (await owner.request<{ readonly volume: Volume }>('volume', call)).volume;
+  };
+  const { id } = volumes.find(({ metadata }) => metadata?.[COPIED_FROM] === source) ?? (await make());
   return waitUntil({
     clock,
     deadlineMs: COPY_MS,
