@@ -2,7 +2,7 @@
 // With --lab the whole command runs again inside the lab's network namespace (decision 3): `entered` is then the exit
 // status of that run and there is nothing left to do here.
 import { formatPosition } from '../model/error.ts';
-import { objectName } from '../model/cloud-objects.ts';
+import { objectName, ownName } from '../model/cloud-objects.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { RunInput } from '../phases/run.ts';
 import type { LoadedSpec } from '../spec/load.ts';
@@ -127,7 +127,11 @@ async function cloudOf(
 /** Twins have no way out, and neither has who works on them. */
 function withoutFetched({ cloud }: Pick<RunInput, 'cloud'>, emit: Emit): Pick<RunInput, 'cloud'> {
   if (cloud === undefined) return {};
-  const fetched = cloud.filter(({ once }) => once?.['url'] !== undefined);
+  const images = cloud.filter(({ once }) => once?.['url'] !== undefined);
+  const fetched = [
+    ...images,
+    ...cloud.filter(({ once }) => images.some(({ key }) => ownName(key) === once?.['image'])),
+  ];
   if (fetched.length > 0)
     emit({ event: 'note', message: `not on twins, which have no way out: ${fetched.map(objectName).join(', ')}` });
   return { cloud: cloud.filter((object) => !fetched.includes(object)) };

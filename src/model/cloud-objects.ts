@@ -19,6 +19,7 @@ export const OBJECT_KINDS = [
   'subnet',
   'router',
   'security group',
+  'instance',
 ] as const;
 export type ObjectKind = (typeof OBJECT_KINDS)[number];
 

@@ -2,7 +2,7 @@
 // that names the address.
 import { createHash } from 'node:crypto';
 import { constants, createReadStream, createWriteStream } from 'node:fs';
-import { access, mkdir, rm } from 'node:fs/promises';
+import { access, mkdir, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -48,6 +48,9 @@ export async function downloadText({ url, clock, deadlineMs, signal }: Download)
 /** Rejects with what keeps it from being read. */
 export async function requireReadable(file: string): Promise<void> {
   await access(file, constants.R_OK);
+  const found = await stat(file);
+  if (!found.isFile()) throw new Error(`${file} is not a file`);
+  if (found.size === 0) throw new Error(`${file} is empty`);
 }
 
 export async function checksumOf(file: string, algorithm: 'sha256' | 'sha512'): Promise<string> {

@@ -12,11 +12,13 @@ import type { HttpClient, HttpTrust } from '../net/http.ts';
 import { isStatus } from '../openstack/api-error.ts';
 import { openSession } from '../openstack/session.ts';
 import type { CredentialLogin, Login, Session } from '../openstack/session.ts';
+import { withVisits } from '../openstack/visits.ts';
 import { applyObjects } from '../operations/cloud/apply.ts';
 import type { Ids } from '../operations/cloud/ids.ts';
 import { withGiven } from '../operations/cloud/given.ts';
 import { livesIn } from '../operations/cloud/inhabitants.ts';
 import { markOf } from '../operations/cloud/mark.ts';
+import { refuseNamesakes } from '../operations/cloud/namesakes.ts';
 import { planObjects } from '../operations/cloud/plan.ts';
 import { readCloud } from '../operations/cloud/read.ts';
 import { removeProject } from '../operations/cloud/remove-project.ts';
@@ -122,6 +124,7 @@ async function withCloud<T>(work: CloudWork, act: (open: Open) => Promise<T>): P
     const { found, ids } = await answered(work, async () =>
       readCloud({ session, wanted: [...wanted, ...given], mark: markOf(owner), signal }),
     );
+    refuseNamesakes(wanted, found);
     const planned = planObjects(wanted, withGiven(found, { given, wanted: rightsIn(wanted) }));
     const changes = await answered(work, async () =>
       Promise.all(
@@ -189,22 +192,26 @@ async function carryOut(work: CloudWork, { client, session, ids, changes }: Open
     tell: (message: string) => emit({ event: 'note', message }),
     passwordOf: (key: string) => passwords[namesIn(key).join('/')] ?? '',
   };
-  await applyObjects({
-    making,
-    changes,
-    emit,
-    removeProject: async (found) => {
-      if ('applicationCredential' in login) throw needsPassword();
-      await removeProject(making, { client, login, emit }, found);
-    },
-  });
+  const byPassword = (): Login => {
+    if ('applicationCredential' in login) throw needsPassword();
+    return login;
+  };
+  const logIn = async (id: string) => openSession(client, { ...byPassword(), project: { id } }, signal);
+  await withVisits({ admin: session, sessionIn: logIn, signal }, async (sessionIn) =>
+    applyObjects({
+      making: { ...making, sessionIn },
+      changes,
+      emit,
+      removeProject: async (found) => removeProject(making, { client, login: byPassword(), emit }, found),
+    }),
+  );
 }
 
 function needsPassword(): HastackError {
   return new HastackError({
     code: 'refused',
-    message: 'an application credential is for one project, and leads into no other to empty it',
-    hint: 'log in with name and password to remove projects',
+    message: 'an application credential is for one project, and leads into no other',
+    hint: 'log in with name and password to remove projects or to start instances in them',
   });
 }
 

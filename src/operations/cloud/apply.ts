@@ -5,6 +5,7 @@ import { OBJECT_KINDS, REMOVED_IN_ORDER, changeName, kindOf } from '../../model/
 import type { FoundObject, ObjectChange, ObjectKind } from '../../model/cloud-objects.ts';
 import { HastackError, formatPosition } from '../../model/error.ts';
 import type { Emit } from '../../model/event.ts';
+import { ApiError } from '../../openstack/api-error.ts';
 import { errorText } from '../verify/error-text.ts';
 import { MAKERS } from './makers.ts';
 import type { Making } from './maker.ts';
@@ -72,11 +73,20 @@ async function attempt(application: Application, change: ObjectChange): Promise<
     return new HastackError({
       code: 'apply-failed',
       message: `${changeName(change)}: ${errorText(error)}`,
-      hint: 'correct what the service says',
+      hint: hintFor(change, error),
       ...(change.action === 'delete' ? {} : { at: change.object.at }),
       cause: error,
     });
   }
+}
+
+function hintFor(change: ObjectChange, error: unknown): string {
+  if (error instanceof ApiError)
+    return [429, 502, 503, 504].includes(error.status)
+      ? 'wait until the service has time'
+      : 'correct what the service says';
+  if (errorText(error).includes('no answer')) return 'wait until it answers';
+  return kindOf(change) === 'image' ? 'correct where the image comes from' : 'correct what the service says';
 }
 
 async function carryOut({ making, removeProject }: Application, change: ObjectChange): Promise<void> {

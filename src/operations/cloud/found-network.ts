@@ -3,7 +3,7 @@ import { grouped } from '../../lib/grouped.ts';
 import { keyOf } from '../../model/cloud-objects.ts';
 import type { Fields, FoundObject } from '../../model/cloud-objects.ts';
 import type { FoundInput, Names } from './found.ts';
-import type { Named, Owned, RawCloud, RawNetwork, RawRouter, RawRule, RawSubnet } from './raw.ts';
+import type { Named, Owned, RawCloud, RawNetwork, RawRouter, RawRule, RawSecurityGroup, RawSubnet } from './raw.ts';
 
 interface Input extends Pick<FoundInput, 'raw' | 'adminProject'> {
   readonly names: Names;
@@ -47,6 +47,7 @@ export function foundNetworks({ raw, names, adminProject, described }: Input): r
     ...owned('router', raw.routers, routerFields(raw, known)),
     ...owned('security group', raw.securityGroups, (item) => ({
       allowed: item.security_group_rules.flatMap((rule) => ruleText(rule) ?? []).toSorted(),
+      otherRules: hasOtherRules(item),
     })),
   ];
 }
@@ -94,6 +95,8 @@ function subnetFields(subnet: RawSubnet): Fields {
     pool: pool === undefined ? '' : `${pool.start}-${pool.end}`,
     dns: subnet.dns_nameservers,
     dhcp: subnet.enable_dhcp,
+    morePools: subnet.allocation_pools.length > 1,
+    hostRoutes: (subnet.host_routes ?? []).length > 0,
   };
 }
 
@@ -124,6 +127,16 @@ function routerFields(raw: RawCloud, known: ReadonlyMap<string, string>): (route
       routes: routes.map(({ destination, nexthop }) => `${destination} via ${nexthop}`).toSorted(),
     };
   };
+}
+
+/** Beside what a spec can say, a new group lets everything out, and the default one its own members in. */
+function hasOtherRules({ id, name, security_group_rules: rules }: RawSecurityGroup): boolean {
+  const rest = rules.filter((rule) => ruleText(rule) === undefined);
+  const isUsual = (rule: RawRule): boolean =>
+    rule.protocol === null &&
+    rule.remote_ip_prefix === null &&
+    rule.remote_group_id === (rule.direction === 'egress' ? null : id);
+  return rest.length !== (name === 'default' ? 4 : 2) || !rest.every(isUsual);
 }
 
 /** Undefined for what a spec does not speak of: what goes out, and what members of groups send each other. */

@@ -2,8 +2,9 @@
 import { keyOf } from '../../model/cloud-objects.ts';
 import type { Fields, FoundObject, ObjectKind } from '../../model/cloud-objects.ts';
 import { foundNetworks } from './found-network.ts';
+import { NAMED } from './mark.ts';
 import type { Mark } from './mark.ts';
-import type { InDomain, Limits, Named, RawCloud, RawFlavor, RawImage, RawLists } from './raw.ts';
+import type { InDomain, Limits, Named, RawCloud, RawFlavor, RawImage, RawInstance, RawLists } from './raw.ts';
 
 /** Keys by id, which the conversions share. */
 export interface Names {
@@ -42,7 +43,7 @@ export function foundObjects(input: FoundInput): readonly FoundObject[] {
     ...all('project', raw.projects, {
       key: inDomain,
       made: tagged,
-      fields: (item) => ({ description: item.description ?? '' }),
+      fields: (item) => ({ description: item.description ?? '', enabled: item.enabled ?? true }),
     }),
     ...all('group', raw.groups, { key: inDomain }),
     ...all('user', raw.users, {
@@ -50,9 +51,12 @@ export function foundObjects(input: FoundInput): readonly FoundObject[] {
       fields: (item) => ({ email: item.email ?? '', enabled: item.enabled ?? true }),
     }),
     ...all('flavor', raw.flavors, { fields: (item) => flavorFields(item, raw, names) }),
-    ...all('volume type', raw.volumeTypes, { fields: (item) => ({ properties: sorted(item.extra_specs ?? {}) }) }),
+    ...all('volume type', raw.volumeTypes, {
+      fields: (item) => ({ properties: sorted(item.extra_specs ?? {}), public: item.is_public ?? true }),
+    }),
     ...all('image', raw.images.filter(seenByAll), { made: tagged, fields: imageFields }),
     ...foundNetworks({ ...input, names, described }),
+    ...instances(input, names),
     ...relations(raw, names),
     ...quotas(raw, names),
   ];
@@ -78,6 +82,7 @@ function flavorFields(flavor: RawFlavor, { access }: RawCloud, { project }: Name
     ram: flavor.ram,
     disk: flavor.disk,
     swap: Number(flavor.swap),
+    ephemeral: flavor['OS-FLV-EXT-DATA:ephemeral'] ?? 0,
     properties: sorted(flavor.extra_specs ?? {}),
     projects: flavor['os-flavor-access:is_public'] ? null : allowed.toSorted(),
   };
@@ -88,16 +93,32 @@ const OF_GLANCE = ['id', 'name', 'status', 'visibility', 'owner', 'checksum', 'c
 
 function imageFields(image: RawImage): Fields {
   const properties = Object.entries(image).filter(
-    (entry): entry is [string, string] => typeof entry[1] === 'string' && !OF_GLANCE.includes(entry[0]),
+    (entry): entry is [string, string] =>
+      typeof entry[1] === 'string' && !OF_GLANCE.includes(entry[0]) && !entry[0].startsWith('os_glance'),
   );
   return {
     format: image.disk_format,
     minDisk: image.min_disk,
     minRam: image.min_ram,
-    uploaded: image.status === 'active',
+    uploaded: ['active', 'deactivated'].includes(image.status),
     visibility: image.visibility,
     properties: sorted(Object.fromEntries(properties)),
   };
+}
+
+function instances({ raw, mark }: FoundInput, names: Names): readonly FoundObject[] {
+  return raw.instances.flatMap((item) => {
+    const project = names.project.get(item.tenant_id);
+    if (project === undefined) return [];
+    const made = item.tags?.includes(mark.tag) === true;
+    // One that was rescued from it has its metadata, and stands in for it.
+    const key = `${project}/${keyOf(item.metadata?.[NAMED] ?? item.name)}`;
+    return [{ kind: 'instance' as const, key, id: item.id, made, fields: { started: !made || hasStarted(item) } }];
+  });
+}
+
+export function hasStarted(instance: RawInstance): boolean {
+  return !['BUILD', 'ERROR'].includes(instance.status) || instance['OS-SRV-USG:launched_at'] !== null;
 }
 
 function relations(raw: RawCloud, names: Names): readonly FoundObject[] {

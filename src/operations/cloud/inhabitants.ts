@@ -15,6 +15,7 @@ const MOST_NAMES = 5;
 
 /** `2 instances (web, db), 1 volume`; empty when nothing does. */
 export async function livesIn(session: Session, { kind, id }: FoundObject, signal?: AbortSignal): Promise<string> {
+  if (kind === 'instance') return 'all that is on its disk';
   const list = async (service: Service, path: string, key: string): Promise<readonly Inhabitant[]> => {
     if (!session.has(service)) return [];
     const version = service === 'compute' ? { version: COMPUTE_VERSION } : {};
@@ -37,6 +38,18 @@ async function countedIn(
   { kind, id }: Pick<FoundObject, 'kind' | 'id'>,
   list: (service: Service, path: string, key: string) => Promise<readonly Inhabitant[]>,
 ): Promise<readonly Counted[]> {
+  if (kind === 'domain')
+    return Promise.all(
+      ['project', 'user', 'group'].map(async (one) => ({
+        one,
+        several: `${one}s`,
+        items: await list('identity', `/${one}s?domain_id=${id}`, `${one}s`),
+      })),
+    );
+  if (kind === 'subnet') {
+    const ports = (await list('network', `/ports?fixed_ips=subnet_id%3D${id}`, 'ports')).filter(ofInstance);
+    return [{ one: 'address of an instance', several: 'addresses of instances', items: ports }];
+  }
   if (kind === 'network') {
     const ports = (await list('network', `/ports?network_id=${id}`, 'ports')).filter(ofInstance);
     return [{ one: 'port of an instance', several: 'ports of instances', items: ports }];
@@ -46,6 +59,7 @@ async function countedIn(
   return [
     { one: 'instance', several: 'instances', items: await list('compute', `/servers?all_tenants=1&project_id=${id}`, 'servers') },
     { one: 'volume', several: 'volumes', items: await list('volume', `/volumes?all_tenants=1&project_id=${id}`, 'volumes') },
+    { one: 'snapshot', several: 'snapshots', items: await list('volume', `/snapshots?all_tenants=1&project_id=${id}`, 'snapshots') },
     { one: 'image', several: 'images', items: images.filter(({ owner }) => owner === id) },
   ]; // prettier-ignore
 }

@@ -2,6 +2,8 @@
 // Upstream: https://docs.openstack.org/api-ref/identity/v3/
 import { namesIn, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { WantedObject } from '../../model/cloud-objects.ts';
+import { HastackError } from '../../model/error.ts';
+import { livesIn } from './inhabitants.ts';
 import { renamed, send } from './maker.ts';
 import type { Maker, Making } from './maker.ts';
 
@@ -21,7 +23,16 @@ export const domainMaker: Maker = {
     const body = { domain: { name: ownName(key), description: making.mark.description } };
     return (await send<{ readonly domain: Made }>(making, 'identity POST /domains', body)).domain.id;
   },
-  remove: async (making, { id }) => {
+  remove: async (making, found) => {
+    const { id, key } = found;
+    // Keystone would take them along, and leave their instances running for nobody.
+    const left = await livesIn(making.session, found, making.signal);
+    if (left !== '')
+      throw new HastackError({
+        code: 'refused',
+        message: `the domain ${ownName(key)} still has ${left}`,
+        hint: 'keep it in the spec, or remove these first',
+      });
     // Keystone removes only what is off.
     await send(making, `identity PATCH /domains/${id}`, { domain: { enabled: false } });
     await send(making, `identity DELETE /domains/${id}`);

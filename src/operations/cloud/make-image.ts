@@ -19,7 +19,7 @@ export const imageMaker: Maker = {
     if (fields.some(({ field }) => field === 'uploaded')) {
       if (!found.made) throw withoutData(object);
       await send(making, `image DELETE /images/${found.id}`);
-      await imageMaker.create(making, object);
+      making.ids.add('image', object.key, await imageMaker.create(making, object));
       return;
     }
     await making.session.request('image', {

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { keyOf, namesIn, objectName, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { FieldChange, Fields, WantedObject } from '../../model/cloud-objects.ts';
+import { listAll } from '../../openstack/pages.ts';
 import { ruleText } from './found-network.ts';
 import { changesFromNothing, renamed, send, textsIn } from './maker.ts';
 import type { Maker, Making, Update } from './maker.ts';
@@ -59,15 +60,24 @@ interface Port extends Made {
 }
 
 async function portsOf(making: Making, query: string): Promise<readonly Port[]> {
-  return (await send<{ readonly ports: readonly Port[] }>(making, `network GET /ports?${query}`)).ports;
+  return listAll<Port>(making.session, 'network', { path: `/ports?${query}`, key: 'ports', signal: making.signal });
 }
 
-/** Those of the services themselves go with what they serve. */
-async function removePorts(making: Making, query: string): Promise<void> {
-  const removals = (await portsOf(making, query)).map(async ({ id, device_id: device, device_owner: owner }) => {
+/** Those of the services themselves go with what they serve. With `subnet`, one that has addresses on others keeps these. */
+async function removePorts(making: Making, query: string, subnet?: string): Promise<void> {
+  const removals = (await portsOf(making, query)).map(async (port) => {
+    const { id, device_id: device, device_owner: owner } = port;
+    const kept = subnet === undefined ? [] : port.fixed_ips.filter((each) => each.subnet_id !== subnet);
     if (/router_interface|ha_router_replicated/.test(owner))
-      await send(making, `network PUT /routers/${device}/remove_router_interface`, { port_id: id });
-    else if (!owner.startsWith('network:')) await send(making, `network DELETE /ports/${id}`);
+      await send(
+        making,
+        `network PUT /routers/${device}/remove_router_interface`,
+        kept.length === 0 ? { port_id: id } : { subnet_id: subnet },
+      );
+    else if (!owner.startsWith('network:'))
+      await (kept.length === 0
+        ? send(making, `network DELETE /ports/${id}`)
+        : send(making, `network PUT /ports/${id}`, { port: { fixed_ips: kept } }));
   });
   await Promise.all(removals);
 }
@@ -97,7 +107,7 @@ export const subnetMaker: Maker = {
     await send(making, `network PUT /subnets/${found.id}`, { subnet });
   },
   remove: async (making, { id }) => {
-    await removePorts(making, `fixed_ips=subnet_id%3D${id}`);
+    await removePorts(making, `fixed_ips=subnet_id%3D${id}`, id);
     await send(making, `network DELETE /subnets/${id}`);
   },
 };
@@ -176,13 +186,19 @@ async function tellRoutes(making: Making, object: WantedObject, id: string): Pro
 async function settleRouter(making: Making, { object, found, fields }: Update): Promise<void> {
   const networks = fields.find(({ field }) => field === 'networks');
   const routes = fields.find(({ field }) => field === 'routes');
+  const [before, after] = [textsIn(routes?.from), textsIn(routes?.to)];
+  const kept = networks === undefined ? before : before.filter((route) => after.includes(route));
+  if (kept.length < before.length) await setRoutes(making, found.id, kept);
   if (networks !== undefined) await connect(making, { object, router: found.id, change: networks });
-  if (routes === undefined || isDeepStrictEqual(routes.from ?? [], routes.to)) return;
-  const list = textsIn(routes.to).map((text) => {
+  if (!isDeepStrictEqual(kept, after)) await setRoutes(making, found.id, after);
+}
+
+async function setRoutes(making: Making, router: string, texts: readonly string[]): Promise<void> {
+  const routes = texts.map((text) => {
     const [destination, nexthop] = text.split(' via ');
     return { destination, nexthop };
   });
-  await send(making, `network PUT /routers/${found.id}`, { router: { routes: list } });
+  await send(making, `network PUT /routers/${router}`, { router: { routes } });
 }
 
 interface Connection {
@@ -202,7 +218,7 @@ async function connect(making: Making, { object, router, change }: Connection): 
     const id = network(name);
     const own = making.ids.find('network', `${project}/${keyOf(name)}`) === id;
     // oxlint-disable-next-line no-await-in-loop
-    const sides = own ? await subnetsWithout(making, router, id) : [await portOn(making, id)];
+    const sides = own ? await subnetsWithout(making, router, id) : [await portOn(making, router, id)];
     for (const side of sides)
       // oxlint-disable-next-line no-await-in-loop
       await send(making, `network PUT /routers/${router}/add_router_interface`, side);
@@ -232,8 +248,11 @@ async function subnetsOf(making: Making, network: string): Promise<readonly Subn
 }
 
 /** On a network of the whole cloud the gateway's address is another router's: this one takes a free one. */
-async function portOn(making: Making, network: string): Promise<unknown> {
-  const port = { network_id: network, description: making.mark.description };
+async function portOn(making: Making, router: string, network: string): Promise<unknown> {
+  const name = `router-${router}`;
+  const [begun] = await portsOf(making, `network_id=${network}&name=${name}`);
+  if (begun !== undefined) return { port_id: begun.id };
+  const port = { name, network_id: network, description: making.mark.description };
   return { port_id: (await send<{ readonly port: Made }>(making, 'network POST /ports', { port })).port.id };
 }
 

@@ -10,6 +10,8 @@ import { COMPUTE_VERSION } from './raw.ts';
 
 export interface Making {
   readonly session: Session;
+  /** For what only can be made from within a project. */
+  readonly sessionIn: (project: string) => Promise<Session>;
   readonly ids: Ids;
   readonly mark: Mark;
   readonly clock: Clock;
@@ -55,6 +57,10 @@ export function renamed(fields: readonly FieldChange[], words: Readonly<Record<s
   return Object.fromEntries(
     fields.flatMap(({ field, to }) => (words[field] === undefined ? [] : [[words[field], to] as const])),
   );
+}
+
+export function textIn(value: Value | undefined): string {
+  return typeof value === 'string' ? value : '';
 }
 
 export function textsIn(value: Value | undefined): readonly string[] {

@@ -3,6 +3,7 @@ import type { ObjectKind } from '../../model/cloud-objects.ts';
 import { flavorMaker, keyPairMaker, quotaMaker, volumeTypeMaker } from './make-compute.ts';
 import { domainMaker, groupMaker, membershipMaker, projectMaker, roleMaker, userMaker } from './make-identity.ts';
 import { imageMaker } from './make-image.ts';
+import { instanceMaker } from './make-instance.ts';
 import { networkMaker, routerMaker, securityGroupMaker, subnetMaker } from './make-network.ts';
 import type { Maker } from './maker.ts';
 
@@ -22,4 +23,5 @@ export const MAKERS: Readonly<Record<ObjectKind, Maker>> = {
   subnet: subnetMaker,
   router: routerMaker,
   'security group': securityGroupMaker,
+  instance: instanceMaker,
 };

@@ -1,6 +1,9 @@
-// How hastack knows again what it made in a cloud: by the tag of projects and images, whose description is the user's, else by the description. With the
+// How hastack knows again what it made in a cloud: by the tag of projects, images and instances, whose description is the user's, else by the description. With the
 // name of who made it, so that the objects of one file are never taken for leftovers of another. What cannot be marked is
 // remembered by who gave it (store/given-rights.ts).
+
+/** Metadata of an instance: what the spec calls it. Its users may rename it. */
+export const NAMED = 'hastack_name';
 
 export interface Mark {
   readonly tag: string;

@@ -21,7 +21,8 @@ export function planObjects(wanted: readonly WantedObject[], found: readonly Fou
     const own = same.filter(({ made }) => made);
     const match = own[0] ?? same[0];
     if (match === undefined) return [{ action: 'create', object }];
-    if (same.length > 1 && own.length !== 1) throw ambiguous(object, same);
+    // Nothing refers to an instance, and its users may have as many of one name as they like.
+    if (same.length > 1 && own.length !== 1 && object.kind !== 'instance') throw ambiguous(object, same);
     const fields = differences(object, match);
     return fields.length === 0 ? [] : [{ action: 'update', object, found: match, fields }];
   });
@@ -42,6 +43,7 @@ const HOLDERS: Partial<Record<ObjectKind, ObjectKind>> = {
   network: 'project',
   router: 'project',
   'security group': 'project',
+  instance: 'project',
   quota: 'project',
   'key pair': 'user',
 };

@@ -13,6 +13,7 @@ export interface InDomain extends Named {
   readonly domain_id: string;
 }
 export interface RawProject extends InDomain {
+  readonly enabled?: boolean;
   readonly tags?: readonly string[];
 }
 export interface RawUser extends InDomain {
@@ -30,10 +31,12 @@ export interface RawFlavor extends Named {
   readonly ram: number;
   readonly disk: number;
   readonly swap: number | '';
+  readonly 'OS-FLV-EXT-DATA:ephemeral'?: number;
   readonly 'os-flavor-access:is_public': boolean;
   readonly extra_specs?: Readonly<Record<string, string>>;
 }
 export interface RawVolumeType extends Named {
+  readonly is_public?: boolean;
   readonly extra_specs?: Readonly<Record<string, string>>;
 }
 export interface RawImage extends Named {
@@ -62,6 +65,7 @@ export interface RawSubnet extends Owned {
   readonly network_id: string;
   readonly cidr: string;
   readonly gateway_ip: string | null;
+  readonly host_routes?: readonly unknown[];
   readonly enable_dhcp: boolean;
   readonly dns_nameservers: readonly string[];
   readonly allocation_pools: readonly { readonly start: string; readonly end: string }[];
@@ -93,6 +97,14 @@ export interface RawRouterPort {
   readonly network_id: string;
   readonly fixed_ips: readonly { readonly subnet_id: string }[];
 }
+export interface RawInstance extends Named {
+  readonly tenant_id: string;
+  readonly status: string;
+  readonly tags?: readonly string[];
+  readonly metadata?: Readonly<Record<string, string>>;
+  readonly fault?: { readonly message: string };
+  readonly 'OS-SRV-USG:launched_at'?: string | null;
+}
 export type Limits = Readonly<Record<string, number>>;
 
 export interface RawLists {
@@ -114,6 +126,8 @@ export interface RawLists {
 }
 
 export interface RawCloud extends RawLists {
+  /** Those of hastack, and all of the projects that were asked for. */
+  readonly instances: readonly RawInstance[];
   /** By project, user, group, flavor. */
   readonly computeQuotas: ReadonlyMap<string, Limits>;
   readonly volumeQuotas: ReadonlyMap<string, Limits>;
@@ -124,6 +138,8 @@ export interface RawCloud extends RawLists {
 
 /** Ids of what is asked one by one. */
 export interface Details {
+  /** Projects. */
+  readonly instances: readonly string[];
   readonly quotas: readonly string[];
   readonly keyPairs: readonly string[];
   readonly members: readonly string[];
@@ -136,11 +152,13 @@ const AT_ONCE = 8;
 
 export interface ReadInput {
   readonly session: Session;
+  /** Of the instances that hastack made. */
+  readonly tag: string;
   readonly detailsOf: (lists: RawLists) => Details;
   readonly signal?: AbortSignal | undefined;
 }
 
-export async function readRaw({ session, detailsOf, signal }: ReadInput): Promise<RawCloud> {
+export async function readRaw({ session, tag, detailsOf, signal }: ReadInput): Promise<RawCloud> {
   const limit = limiter(AT_ONCE);
   const list = async <T>(service: Service, path: string, key: string): Promise<readonly T[]> => {
     if (!session.has(service)) return [];
@@ -161,7 +179,9 @@ export async function readRaw({ session, detailsOf, signal }: ReadInput): Promis
       return answer.quota_set;
     };
   const apart = lists.flavors.filter((flavor) => !flavor['os-flavor-access:is_public']).map(({ id }) => id);
-  const [computeQuotas, volumeQuotas, keyPairs, members, access] = await Promise.all([
+  const queries = [`tags=${encodeURIComponent(tag)}`, ...wanted.instances.map((id) => `project_id=${id}`)];
+  const [servers, computeQuotas, volumeQuotas, keyPairs, members, access] = await Promise.all([
+    each(queries, async (query) => list<RawInstance>('compute', `/servers/detail?all_tenants=1&${query}`, 'servers')),
     each(wanted.quotas, quota('compute')),
     each(wanted.quotas, quota('volume')),
     each(wanted.keyPairs, async (id) => {
@@ -174,7 +194,8 @@ export async function readRaw({ session, detailsOf, signal }: ReadInput): Promis
       return found.map(({ tenant_id: project }) => project);
     }),
   ]); // prettier-ignore
-  return { ...lists, computeQuotas, volumeQuotas, keyPairs, members, access };
+  const instances = [...new Map([...servers.values()].flat().map((server) => [server.id, server])).values()];
+  return { ...lists, instances, computeQuotas, volumeQuotas, keyPairs, members, access };
 }
 
 type List = <T>(service: Service, path: string, key: string) => Promise<readonly T[]>;

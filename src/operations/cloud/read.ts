@@ -24,14 +24,14 @@ export interface ReadCloud {
 
 export async function readCloud({ session, wanted, mark, signal }: ReadCloud): Promise<CloudFound> {
   const details = (lists: RawLists): Details => (wanted === undefined ? allDetails(lists) : detailsOf(lists, wanted));
-  const raw = await readRaw({ session, signal, detailsOf: details });
+  const raw = await readRaw({ session, signal, tag: mark.tag, detailsOf: details });
   const found = foundObjects({ raw, mark, adminProject: session.projectId });
   return { found, ids: new Ids(found, new Map(raw.roles.map(({ id, name }) => [name, id]))) };
 }
 
 function allDetails({ projects, users, groups }: RawLists): Details {
   const ids = (items: readonly { readonly id: string }[]): readonly string[] => items.map(({ id }) => id);
-  return { quotas: ids(projects), keyPairs: ids(users), members: ids(groups) };
+  return { instances: [], quotas: ids(projects), keyPairs: ids(users), members: ids(groups) };
 }
 
 function detailsOf(lists: RawLists, wanted: readonly Spoken[]): Details {
@@ -41,6 +41,7 @@ function detailsOf(lists: RawLists, wanted: readonly Spoken[]): Details {
     return [...of].filter(([, key]) => keys.has(key)).map(([id]) => id);
   };
   return {
+    instances: owners('instance', names.project),
     quotas: owners('quota', names.project),
     keyPairs: owners('key pair', names.user),
     members: owners('membership', names.group),

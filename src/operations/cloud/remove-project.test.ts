@@ -5,24 +5,28 @@ import { openSession } from '../../openstack/session.ts';
 import { fakeCloud } from '../testing/fake-cloud.ts';
 import type { FakeCloud } from '../testing/fake-cloud.ts';
 import { insert, table } from '../testing/fake-state.ts';
+import { kind } from '../testing/fake-table.ts';
 import { fastClock } from '../testing/verify-bench.ts';
 import { removeProject } from './remove-project.ts';
 
 let cloud: FakeCloud;
 beforeEach(async () => {
-  cloud = await fakeCloud();
+  cloud = await fakeCloud({ routes: kind('/volume/v3/[^/]+/snapshots', 'snapshots') });
 });
 afterEach(async () => cloud.close());
 
 it('names what is left until it has gone', async () => {
   const { id } = insert(cloud.state, 'projects', { name: 'old' });
   const instance = insert(cloud.state, 'servers', { name: 'web', project_id: id });
+  insert(cloud.state, 'snapshots', { name: 'its', project_id: id });
+  insert(cloud.state, 'snapshots', { name: 'of another', project_id: 'other' });
   cloud.fail(/DELETE \/compute\/v2\.1\/servers/);
   const client = httpClient({ clock: fastClock, connection: 'fresh' });
   const login = { url: `${cloud.url}/identity/v3`, user: 'admin', password: 'secret', project: { name: 'admin' } };
   const session = await openSession(client, login);
   const waits: string[] = [];
   const emit = (event: { readonly event: string; readonly what?: string }): void => {
+    if (event.what?.includes('snapshot') === true) return;
     waits.push(`${event.event}: ${event.what}`);
     table(cloud.state, 'servers').delete(instance.id);
   };
@@ -30,5 +34,6 @@ it('names what is left until it has gone', async () => {
   await removeProject({ session, clock: fastClock, signal: undefined }, { client, login, emit }, found);
   await client.close();
   expect(waits).toEqual([expect.stringMatching(/^waiting: project old to be empty: instance web /)]);
+  expect([...table(cloud.state, 'snapshots').values()].map(({ name }) => name)).toEqual(['of another']);
   expect(table(cloud.state, 'projects').has(id)).toBe(false);
 }, 60_000);

@@ -3,6 +3,9 @@ import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import { objectName } from '../../model/cloud-objects.ts';
 import type { FoundObject } from '../../model/cloud-objects.ts';
 import type { Emit } from '../../model/event.ts';
+import { listAll } from '../../openstack/pages.ts';
+import type { Session } from '../../openstack/session.ts';
+import { errorText } from '../verify/error-text.ts';
 import { deleteProject, emptyProject, enterProject } from '../verify/sweep.ts';
 import type { Entry } from '../verify/sweep.ts';
 import type { Making } from './maker.ts';
@@ -28,7 +31,10 @@ export async function removeProject(
     what: `the ${name} to be empty`,
     hint: 'remove by hand what stays',
     probe: async (stop) => {
-      const left = await emptyProject({ admin, session, projectId: id, signal: stop });
+      const left = [
+        ...(await removeSnapshots(session, stop)),
+        ...(await emptyProject({ admin, session, projectId: id, signal: stop })),
+      ];
       if (left.length === 0) return ready(undefined);
       const now = clock.monotonic();
       if (now - told >= TELL_EVERY_MS) {
@@ -44,4 +50,20 @@ export async function removeProject(
     },
   });
   await deleteProject({ admin, projectId: id, signal });
+}
+
+/** Cinder keeps a volume that has any. `session`: in the project. Resolves with those that were there. */
+async function removeSnapshots(session: Session, signal: AbortSignal): Promise<readonly string[]> {
+  if (!session.has('volume')) return [];
+  try {
+    const call = { path: '/snapshots', key: 'snapshots', signal };
+    const found = await listAll<{ readonly id: string; readonly status: string }>(session, 'volume', call);
+    for (const { id } of found.filter(({ status }) => status !== 'deleting'))
+      // oxlint-disable-next-line no-await-in-loop
+      await session.request('volume', { method: 'DELETE', path: `/snapshots/${id}`, signal });
+    return found.map(({ id }) => `snapshot ${id}`);
+  } catch (error) {
+    signal.throwIfAborted();
+    return [`snapshot: ${errorText(error)}`];
+  }
 }

@@ -15,8 +15,8 @@ export interface FakeCloud {
   readonly changes: readonly string[];
   /** How many requests there were. */
   requests(): number;
-  /** Answers 500 to what matches, so many times. */
-  fail(request: RegExp, times?: number): void;
+  /** Answers 500, or `status`, to what matches, so many times. */
+  fail(request: RegExp, times?: number, status?: number): void;
   /** Never answers what matches. */
   hang(request: RegExp): void;
   /** What is there that was not at the beginning. */
@@ -40,7 +40,7 @@ export async function fakeCloud(options: FakeCloudOptions = {}): Promise<FakeClo
   );
   const changes: string[] = [];
   let requests = 0;
-  const failing: { readonly request: RegExp; times: number }[] = [];
+  const failing: { readonly request: RegExp; readonly status: number; times: number }[] = [];
   const hanging: RegExp[] = [];
   const server = createServer((request, response) => {
     const parts: Buffer[] = [];
@@ -55,7 +55,7 @@ export async function fakeCloud(options: FakeCloudOptions = {}): Promise<FakeClo
       const answer =
         failure === undefined
           ? answerTo(routes, state, { request, raw: Buffer.concat(parts) })
-          : { status: 500, body: { error: { message: 'broken for the test' } } };
+          : { status: failure.status, body: { error: { message: 'broken for the test' } } };
       if (options.pauseMs === undefined) send(response, answer);
       else setTimeout(() => send(response, answer), options.pauseMs);
     });
@@ -81,7 +81,7 @@ export async function fakeCloud(options: FakeCloudOptions = {}): Promise<FakeClo
     state,
     changes,
     requests: () => requests,
-    fail: (request, times = Number.POSITIVE_INFINITY) => void failing.push({ request, times }),
+    fail: (request, times = Number.POSITIVE_INFINITY, status = 500) => void failing.push({ request, times, status }),
     hang: (request) => void hanging.push(request),
     left: () => everything(state).filter((each) => !before.has(each)),
     close: () =>

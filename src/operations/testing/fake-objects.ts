@@ -28,7 +28,9 @@ const NOT_FIELDS = ['limit', 'marker', 'fields', 'is_public', 'all_tenants'];
 /** One page of what the query asks for. */
 function page(asked: Asked, { list, items }: { readonly list: string; readonly items: readonly Row[] }): Answer {
   const wanted = [...new Set(asked.query.keys())].filter((name) => !NOT_FIELDS.includes(name));
-  const all = items.filter((row) => wanted.every((name) => asked.query.getAll(name).includes(String(row[name]))));
+  const all = items.filter((row) =>
+    wanted.every((name) => asked.query.getAll(name).some((value) => valuesOf(row, name).includes(value))),
+  );
   if (asked.path.startsWith('/identity')) return { status: 200, body: { [list]: all, links: { next: null } } };
   const marker = asked.query.get('marker');
   const from = marker === null ? 0 : all.findIndex(({ id }) => id === marker) + 1;
@@ -40,6 +42,11 @@ function page(asked: Asked, { list, items }: { readonly list: string; readonly i
   if (asked.path.startsWith('/image')) return { status: 200, body: { [list]: shown, ...(more ? { next } : {}) } };
   const links = more ? { [`${list}_links`]: [{ rel: 'next', href: `http://inner.example${next}` }] } : {};
   return { status: 200, body: { [list]: shown, ...links } };
+}
+
+function valuesOf(row: Row, name: string): readonly string[] {
+  if (name !== 'fixed_ips') return [row[name]].flat().map(String);
+  return (row[name] as readonly Given[]).map((each) => `subnet_id=${String(each['subnet_id'])}`);
 }
 
 function collection({
@@ -280,6 +287,7 @@ const identityRoutes: readonly (readonly [string, Handler])[] = [
   [`PUT /identity/v3/projects/${ID}/users/${ID}/roles/${ID}`, adminOnly((asked, ...ids) => granted(asked, 'user', ids))],
   [`PUT /identity/v3/projects/${ID}/groups/${ID}/roles/${ID}`, adminOnly((asked, ...ids) => granted(asked, 'group', ids))],
   [`DELETE /identity/v3/projects/${ID}/users/${ID}/roles/${ID}`, adminOnly((asked, ...ids) => taken(asked, 'assignments', ({ name }) => name === ids.join(' ')))],
+  [`HEAD /identity/v3/projects/${ID}/users/${ID}/roles/${ID}`, (asked, ...ids) => ({ status: rows(asked, 'assignments').some(({ name }) => name === ids.join(' ')) ? 204 : 404 })],
   [`DELETE /identity/v3/groups/${ID}/users/${ID}`, adminOnly((asked, group, user) => taken(asked, 'members', (row) => row.name === user && row['group'] === group))],
   [`GET /identity/v3/groups/${ID}/users`, (asked, id) => page(asked, { list: 'users', items: rows(asked, 'members').filter((row) => row['group'] === id).map((row) => one(asked, 'users', row.name)) })],
   [`PUT /identity/v3/groups/${ID}/users/${ID}`, adminOnly((asked, group, user = '') => {
@@ -322,7 +330,9 @@ const computeRoutes: readonly (readonly [string, Handler])[] = [
   ...collection({ root: '/compute/v2.1/flavors', table: 'flavors', key: 'flavor', list: 'flavors', fields: () => ({ extra_specs: {}, swap: '', description: null }) }),
   ['GET /compute/v2.1/os-keypairs', (asked) => ({ status: 200, body: { keypairs: rows(asked, 'keypairs').filter((row) => row['user_id'] === asked.query.get('user_id')).map((keypair) => ({ keypair })) } })],
   ['POST /compute/v2.1/os-keypairs', adminOnly((asked) => ({ status: 201, body: { keypair: insert(asked.state, 'keypairs', { name: '', ...asked.body['keypair'] }) } }))],
-  ['GET /compute/v2.1/servers', (asked) => page(asked, { list: 'servers', items: rows(asked, 'servers') })],
+  ['GET /compute/v2.1/servers/detail', (asked) => page(asked, { list: 'servers', items: rows(asked, 'servers') })],
+  ...collection({ root: '/compute/v2.1/servers', table: 'servers', key: 'server', list: 'servers', fields: ({ who }) => ({ project_id: who?.project.id, tenant_id: who?.project.id, status: 'ACTIVE', 'OS-SRV-USG:launched_at': '2027-03-01T08:00:00' }) }),
+  ['GET /volume/v3/[^/]+/snapshots', (asked) => page(asked, { list: 'snapshots', items: rows(asked, 'snapshots') })],
   ...specs(`/volume/v3/[^/]+/types/${ID}/extra_specs`, 'types'),
   ...collection({ root: '/volume/v3/[^/]+/types', table: 'types', key: 'volume_type', list: 'volume_types', fields: () => ({ is_public: true, extra_specs: {} }) }),
   ['GET /volume/v3/[^/]+/volumes', (asked) => page(asked, { list: 'volumes', items: rows(asked, 'volumes') })],

@@ -62,7 +62,7 @@ function providerMistakes({ spec, physical }: MistakesInput): readonly Hit[] {
       remediation: 'Give one of them a VLAN of its own.',
     };
     return [
-      ...(other === undefined ? [] : [twice]),
+      ...(other === undefined || network.physical === undefined ? [] : [twice]),
       ...physicalMistakes([...path, 'physical'], network.physical, physical),
       ...networkMistakes(path, network),
     ];
@@ -141,12 +141,12 @@ function subnetMistakes(path: SpecPath, { cidr, gateway, pool, dns }: Subnet): r
 
 function projectMistakes(
   path: SpecPath,
-  { networks, routers, quota }: Pick<Project, 'networks' | 'routers' | 'quota'>,
+  { networks, routers, instances, quota }: Pick<Project, 'networks' | 'routers' | 'instances' | 'quota'>,
   input: MistakesInput,
 ): readonly Hit[] {
   const limits = { ...input.spec.quota, ...quota };
-  const wanted = { networks, routers };
-  const beyond = (['networks', 'routers'] as const).flatMap((what): readonly Hit[] => {
+  const wanted = { networks, routers, instances };
+  const beyond = (['networks', 'routers', 'instances'] as const).flatMap((what): readonly Hit[] => {
     const [count, most] = [Object.keys(wanted[what] ?? {}).length, limits[what] ?? -1];
     if (most < 0 || count <= most) return [];
     return [

@@ -50,8 +50,13 @@ export function everyObject({ files, networks, today }: ObjectsInput): readonly 
     ),
   );
   const edges = new Map(networks.filter(({ zone }) => zone === 'edge').map((network) => [network.name, network]));
+  const keys = new Map(
+    files.flatMap(({ spec }) =>
+      Object.entries(spec.users ?? {}).map(([name, user]) => [name, Object.values(user.keys ?? {})]),
+    ),
+  );
   return files.flatMap(({ spec, locate }) =>
-    objectsOf(spec, { domains, projects, edges, today }).map(({ path, ...object }) => ({
+    objectsOf(spec, { domains, projects, edges, keys, today }).map(({ path, ...object }) => ({
       ...object,
       // Looked up when somebody asks: a large file has thousands.
       get at() {
@@ -67,6 +72,8 @@ interface Around {
   /** Keys by the names that flavors use. */
   readonly projects: ReadonlyMap<string, string>;
   readonly edges: ReadonlyMap<string, Network>;
+  /** Public keys by user. */
+  readonly keys: ReadonlyMap<string, readonly string[]>;
   readonly today: string;
 }
 
@@ -90,8 +97,12 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
   return [
     ...(spec.domains ?? []).map((name, index) => wish('domain')(keyOf(name), ['domains', index])),
     ...projects.flatMap((project) => projectObjects(spec, project, around)),
+    ...projects.flatMap((project) => instanceObjects(project, around)),
     ...peopleOf(spec, domains),
-    ...students.map(({ path, user }) => wish('user')(keyOf(domains(user), user), path, { enabled: true })),
+    ...students.map(({ path, user, domain }) => ({
+      ...wish('user')(keyOf(domains(user), user), path, { enabled: true }),
+      once: { domainSaid: domain !== undefined },
+    })),
     ...sharedObjects(spec, around),
   ];
 }
@@ -159,6 +170,16 @@ function projectObjects(spec: CloudSpec, project: Project, { domains, edges }: A
   ];
 }
 
+/** A key pair of Nova serves only instances that its own user starts: the keys go by cloud-init. */
+function instanceObjects({ path, key, content }: Project, { keys }: Around): readonly Unplaced[] {
+  const allowed = Object.keys(content.users ?? {}).flatMap((user) => keys.get(user) ?? []);
+  const userData = allowed.length === 0 ? null : `#cloud-config\nssh_authorized_keys: ${JSON.stringify(allowed)}\n`;
+  return Object.entries(content.instances ?? {}).map(([name, instance]) => ({
+    ...wish('instance')(`${key}/${keyOf(name)}`, [...path, 'instances', name], { started: true }),
+    once: { userData, ...withoutUndefined(instance) },
+  }));
+}
+
 type Provider = NonNullable<CloudSpec['networks']>[string];
 /** Of the cloud or of a project: these say less. */
 type NetworkSpec = { readonly [K in keyof Provider]?: Provider[K] | undefined };
@@ -213,10 +234,13 @@ function subnetOf(network: NetworkSpec, edges: Around['edges']): Pick<NetworkSpe
 }
 
 function peopleOf(spec: CloudSpec, domains: DomainOf): readonly Unplaced[] {
-  const users = Object.entries(spec.users ?? {}).flatMap(([name, { email, enabled = true, keys }]) => {
+  const users = Object.entries(spec.users ?? {}).flatMap(([name, { domain, email, enabled = true, keys }]) => {
     const key = keyOf(domains(name), name);
     return [
-      wish('user')(key, ['users', name], { ...(email === undefined ? {} : { email }), enabled }),
+      {
+        ...wish('user')(key, ['users', name], { ...(email === undefined ? {} : { email }), enabled }),
+        once: { domainSaid: domain !== undefined },
+      },
       ...Object.entries(keys ?? {}).map(([label, text]) =>
         wish('key pair')(`${key}/${keyOf(label)}`, ['users', name, 'keys', label], {
           publicKey: text.split(' ').slice(0, 2).join(' '),

@@ -39,6 +39,12 @@ function usualOf(cidr: string): { readonly gateway?: string; readonly pool?: str
   const parsed = parseCidr(cidr);
   if (parsed === undefined) return {};
   const { first, last } = usableRange(parsed);
+  // In IPv6 Neutron gives the router the address of the network itself.
+  if (parsed.family === 6)
+    return {
+      gateway: formatAddress({ ...first, number: parsed.first }),
+      pool: `${formatAddress(first)}-${formatAddress(last)}`,
+    };
   const second = formatAddress({ ...first, number: first.number + 1n });
   return { gateway: formatAddress(first), pool: `${second}-${formatAddress(last)}` };
 }

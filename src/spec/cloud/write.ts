@@ -5,6 +5,7 @@ import { grouped } from '../../lib/grouped.ts';
 import { namesIn, objectName, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { Fields, FoundObject, ObjectKind, Value } from '../../model/cloud-objects.ts';
 import { writtenAllowed } from './allowed.ts';
+import { unwritten } from './unwritten.ts';
 import { writtenNetwork } from './write-network.ts';
 
 export interface WrittenCloud {
@@ -30,7 +31,7 @@ export function writeCloud(name: string, found: readonly FoundObject[]): Written
     flavors: byName(cloud.all('flavor'), flavorOf),
     images: byName(images, imageOf),
     volumeTypes: byName(cloud.all('volume type').filter(({ key }) => key !== '__DEFAULT__'), ({ fields }) => without({ properties: fields['properties'] })),
-    networks: byName(cloud.all('network').filter(({ key }) => !key.includes('/')), (network) => writtenNetwork(network, cloud.within('subnet', network.key))),
+    networks: byName(cloud.all('network').filter(({ key }) => !key.includes('/')), (network) => cloud.networkOf(network)),
     quota,
     users: byName(cloud.all('user'), (user) => cloud.userOf(user)),
     groups: byName(cloud.all('group'), (group) => cloud.groupOf(group)),
@@ -66,13 +67,15 @@ function imageOf({ key, fields }: FoundObject): Node {
 function flavorOf({ fields }: FoundObject): Node {
   const { vcpus, ram, disk, swap, properties, projects } = fields;
   const allowed = Array.isArray(projects) ? projects.map((key) => ownName(String(key))) : undefined;
-  return { vcpus, ram: size(ram), ...without({ disk, swap: size(swap), properties }), ...(allowed && { projects: allowed }) };
+  return { vcpus, ram: size(ram), ...without({ disk, swap: size(swap), properties }), ...(allowed && { projects: allowed.length === 0 ? ['admin'] : allowed }) };
 } // prettier-ignore
 
 class Found {
   private readonly kinds: ReadonlyMap<ObjectKind, readonly FoundObject[]>;
   private readonly inside: ReadonlyMap<string, readonly FoundObject[]>;
   private readonly people: ReadonlySet<string>;
+  /** What a network in tunnels has unless it was given less. */
+  private readonly tunnelMtu: number;
 
   constructor(found: readonly FoundObject[]) {
     const services = found
@@ -82,6 +85,8 @@ class Found {
     const kept = found.filter((object) => !this.isOwn(object));
     this.kinds = grouped(kept, ({ kind }) => kind);
     this.inside = grouped(kept, ({ kind, key }) => `${kind} ${placeOf(kind, key)}`);
+    const tunnels = this.all('network').filter(({ fields }) => fields['physical'] === null);
+    this.tunnelMtu = Math.max(0, ...new Set(tunnels.map(({ fields }) => Number(fields['mtu']))));
   }
 
   all(kind: ObjectKind): readonly FoundObject[] {
@@ -90,6 +95,15 @@ class Found {
 
   within(kind: ObjectKind, key: string): readonly FoundObject[] {
     return this.inside.get(`${kind} ${key}`) ?? [];
+  }
+
+  networkOf(network: FoundObject): Node {
+    const { physical, mtu } = network.fields;
+    const usual = physical === null ? this.tunnelMtu : 1500;
+    return {
+      ...writtenNetwork(network, this.within('subnet', network.key)),
+      ...(mtu === usual ? {} : without({ mtu })),
+    };
   }
 
   userOf({ key, fields }: FoundObject): Node {
@@ -119,8 +133,9 @@ class Found {
         quota: Object.fromEntries(quota),
         users: this.rolesOf(key, 'user'),
         groups: this.rolesOf(key, 'group'),
-        networks: byName(this.within('network', key), (network) =>
-          writtenNetwork(network, this.within('subnet', network.key)),
+        networks: byName(
+          this.within('network', key).filter((network) => !isForAll(network)),
+          (network) => this.networkOf(network),
         ),
         routers: Object.fromEntries(routers),
         securityGroups: Object.fromEntries(
@@ -133,7 +148,8 @@ class Found {
   /** What most projects have is said once. */
   commonQuota(): Node {
     const all = this.all('quota').map(quotaOf);
-    const names = [...new Set(all.flatMap((quota) => Object.keys(quota)))];
+    // A project without a limit of its own has that of the cloud, and must not get the one of the others.
+    const names = Object.keys(all[0] ?? {}).filter((name) => all.every((quota) => name in quota));
     return Object.fromEntries(
       names.map((name) => {
         const groups = [...grouped(all, (quota) => quota[name])].toSorted(([, a], [, b]) => b.length - a.length);
@@ -144,12 +160,21 @@ class Found {
 
   missing(): readonly string[] {
     const twice = (['project', 'user', 'group'] as const).flatMap((kind) =>
-      [...grouped(this.all(kind), ({ key }) => ownName(key)).values()].flatMap(([, ...others]) => others),
+      [...grouped(this.all(kind), ({ key }) => ownName(key)).values()].flatMap((all) => all.slice(0, -1)),
     );
     const rules = this.all('security group').flatMap((group) =>
       writtenAllowed(allowedIn(group)).unknown.map((rule) => `${objectName(group)}: ${rule}`),
     );
+    const same = (['image', 'network', 'router', 'security group'] as const).flatMap((kind) =>
+      [...grouped(this.all(kind), ({ key }) => key).values()].flatMap((all) => all.slice(0, -1)),
+    );
+    const lent = this.all('network').filter((network) => network.key.includes('/') && isForAll(network));
     return [
+      ...[...this.kinds.values()].flat().flatMap(unwritten),
+      ...lent.map(
+        (network) => `${objectName(network)}: its project; what all may use is the administrator's in a file`,
+      ),
+      ...same.map((object) => `${objectName(object)} (${object.id}): another one has this name, and a file takes one`),
       ...rules,
       ...twice.map((object) => `${objectName(object)}: another domain has one of this name, and a file takes one`),
     ];
@@ -175,6 +200,10 @@ class Found {
     const inProject = ['project', 'quota', 'role', 'router', 'security group'].includes(kind) || (kind === 'network' && key.includes('/')) || (kind === 'subnet' && namesIn(key).length > 2); // prettier-ignore
     return inProject && (isOwnDomain(domain) || OWN_PROJECTS.includes(name));
   }
+}
+
+function isForAll({ fields }: FoundObject): boolean {
+  return fields['shared'] === true || fields['external'] === true;
 }
 
 function isOwnDomain(name: string): boolean {

@@ -80,10 +80,23 @@ const image = z
     agent: value.flag.optional().describe('The QEMU guest agent runs in it: snapshots are consistent.'),
     minDisk: z.int().min(0).optional().describe('GB that an instance needs at least.').meta({ title: 'a whole number of GB', examples: [10] }),
     minRam: value.size.optional().describe('Memory that an instance needs at least.'),
-    visibility: z.enum(['public', 'community', 'private']).optional().describe('public unless given.'),
+    visibility: z.enum(['public', 'community', 'shared', 'private']).optional().describe('public unless given.'),
     properties,
   })
   .meta({ title: 'an image', examples: ['{ known: debian-13 }'] }); // prettier-ignore
+
+const instance = z
+  .strictObject({
+    image: objectName.describe('What it begins from.').meta({ title: 'a name', examples: ['debian-13'] }),
+    flavor: objectName.describe('Its size.').meta({ title: 'a name', examples: ['m1.small'] }),
+    networks: z.array(objectName).min(1).describe('Of its project, or shared ones.').meta({ title: 'a list of networks', examples: ['[lan]'] }),
+    securityGroups: z.array(objectName).min(1).optional().describe('default unless given.').meta({ title: 'a list of security groups', examples: ['[web]'] }),
+    volume: z.int().min(1).optional().describe('It boots from a volume of so many GB, which goes with it.').meta({ title: 'a whole number of GB', examples: [20] }),
+    userData: z.string().max(49_000).optional().describe('For cloud-init. Unless given, it lets in the keys of the users of its project.').meta({ title: 'a text', examples: ['"#cloud-config …"'] }),
+    properties: properties.describe('Its metadata.').meta({ title: 'texts by name', examples: ['{ HA_Priority: 10 }'] }),
+  })
+  .describe('Started when the project has none of this name. One that is there is never changed.')
+  .meta({ title: 'an instance', examples: ['{ image: debian-13, flavor: m1.small, networks: [lan] }'] }); // prettier-ignore
 
 const roles = z.record(objectName, z.union([objectName, z.array(objectName).min(1)]));
 
@@ -101,6 +114,7 @@ const projectFields = {
   networks: named(projectNetwork, 'networks by name', '{ lan: { cidr: 192.168.10.0/24 } }'),
   routers: named(router, 'routers by name', '{ gate: { external: public, networks: [lan] } }'),
   securityGroups,
+  instances: named(instance, 'instances by name', '{ web: { image: debian-13, flavor: m1.small, networks: [lan] } }'),
 };
 
 const project = z

@@ -1,0 +1,91 @@
+// Instances that a project begins with. What is in one is its users': it is never changed, and made anew only when it has
+// never run. Upstream: https://docs.openstack.org/api-ref/compute/#servers-servers
+import { notYet, ready, waitUntil } from '../../lib/poll.ts';
+import { keyOf, objectName, outerKey, ownName } from '../../model/cloud-objects.ts';
+import type { WantedObject } from '../../model/cloud-objects.ts';
+import { isStatus } from '../../openstack/api-error.ts';
+import { hasStarted } from './found.ts';
+import { NAMED } from './mark.ts';
+import { propertiesIn, send, textIn, textsIn } from './maker.ts';
+import type { Maker, Making } from './maker.ts';
+import type { RawInstance } from './raw.ts';
+
+/** The first instance of an image on a host waits for the copy of it. */
+const SETTLE_MS = 30 * 60_000;
+
+export const instanceMaker: Maker = {
+  create: async (making, object) => {
+    const server = serverBody(making, object);
+    const session = await making.sessionIn(making.ids.get('project', outerKey(object.key), object));
+    const made = await send<{ readonly server: RawInstance }>({ ...making, session }, 'compute POST /servers', {
+      server,
+    });
+    const seen = await built(making, made.server.id, object);
+    if (seen?.status !== 'ACTIVE')
+      throw new Error(`it did not start: ${seen?.fault?.message ?? seen?.status ?? 'somebody removed it'}`);
+    return seen.id;
+  },
+  // An earlier run began it.
+  update: async (making, { object, found }) => {
+    const seen = await built(making, found.id, object);
+    if (seen !== undefined && hasStarted(seen)) return;
+    if (seen !== undefined) await remove(making, found.id);
+    await instanceMaker.create(making, object);
+  },
+  remove: async (making, { id }) => remove(making, id),
+};
+
+function serverBody({ ids, mark }: Making, object: WantedObject): unknown {
+  const { image, flavor, networks, securityGroups, volume, userData, properties } = object.once ?? {};
+  const source = ids.get('image', keyOf(textIn(image)), object);
+  const root = { uuid: source, source_type: 'image', destination_type: 'volume', boot_index: 0, volume_size: volume };
+  return {
+    name: ownName(object.key),
+    flavorRef: ids.get('flavor', keyOf(textIn(flavor)), object),
+    ...(volume === undefined
+      ? { imageRef: source }
+      : { block_device_mapping_v2: [{ ...root, delete_on_termination: true }] }),
+    networks: textsIn(networks).map((name) => ({ uuid: ids.network(outerKey(object.key), keyOf(name), object) })),
+    ...(securityGroups === undefined ? {} : { security_groups: textsIn(securityGroups).map((name) => ({ name })) }),
+    ...(typeof userData === 'string' ? { user_data: Buffer.from(userData).toString('base64') } : {}),
+    metadata: { ...propertiesIn(properties), [NAMED]: ownName(object.key) },
+    tags: [mark.tag],
+  };
+}
+
+async function built(making: Making, id: string, object: WantedObject): Promise<RawInstance | undefined> {
+  return watch(making, id, { what: `the ${objectName(object)} to start`, until: ({ status }) => status !== 'BUILD' });
+}
+
+/** Its ports, its image and its share of the quota are free only when it is gone. */
+async function remove(making: Making, id: string): Promise<void> {
+  await send(making, `compute DELETE /servers/${id}`);
+  await watch(making, id, { what: `the instance ${id} to go`, until: ({ status }) => status === 'SOFT_DELETED' });
+}
+
+interface Watch {
+  readonly what: string;
+  readonly until: (instance: RawInstance) => boolean;
+}
+
+/** Undefined: it is gone. */
+async function watch(making: Making, id: string, { what, until }: Watch): Promise<RawInstance | undefined> {
+  const { clock, signal } = making;
+  return waitUntil<RawInstance | undefined>({
+    clock,
+    deadlineMs: SETTLE_MS,
+    periodMs: 2000,
+    what,
+    hint: `see why: openstack server event list ${id}`,
+    ...(signal && { signal }),
+    probe: async () => {
+      try {
+        const { server } = await send<{ readonly server: RawInstance }>(making, `compute GET /servers/${id}`);
+        return until(server) ? ready(server) : notYet(server.status.toLowerCase());
+      } catch (error) {
+        if (isStatus(error, 404)) return ready(undefined);
+        throw error;
+      }
+    },
+  });
+}
