@@ -9,7 +9,9 @@ const DIRECTORY = 'campaigns';
 const PAGE = 'docs/reference/campaigns.md';
 
 function page() {
-  const names = readdirSync(DIRECTORY)
+  const names = readdirSync(DIRECTORY, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.'))
+    .flatMap((entry) => (entry.isDirectory() ? readdirSync(join(DIRECTORY, entry.name)).map((file) => `${entry.name}/${file}`) : entry.name))
     .filter((file) => file.endsWith('.jsonl'))
     .map((file) => file.slice(0, -'.jsonl'.length))
     .toSorted();
@@ -17,10 +19,10 @@ function page() {
     '# Campaigns',
     '',
     'Written by `node scripts/campaign-pages.mjs` from the runs in `campaigns/`; do not edit. Each was made with',
-    '`npm run campaign NAME` on the twins of `examples/three-controllers.yaml`, which were up and healthy, on a machine with',
-    'two cores and nothing beside it. Seconds are the longest time in which no request that was sent succeeded; for',
+    '`npm run campaign NAME` on the twins of `examples/three-controllers.yaml`, or of the spec before the slash in its name. They were',
+    'up and healthy, on a machine with two cores and nothing beside it. Seconds are the longest time in which no request that was sent succeeded; for',
     '`mariadb-set` the longest time without an acknowledged row. A run is discarded, and made up for, when the control probe',
-    'shows that the machine itself was held up.',
+    'shows that the machine itself was held up. A run without `--strict` passes with up to three times its limits.',
     '',
     ...overview(names),
     ...names.flatMap((name) => section(name, readLines(join(DIRECTORY, `${name}.jsonl`)))),
@@ -39,7 +41,7 @@ function overview(names) {
       const good = counted(lines);
       const worst = new Map(figures(lines).map((each) => [each.probe, each.worst]));
       return [
-        `| [${name}](#${name})`,
+        `| [${name}](#${name.replace('/', '')})`,
         `${good.filter((line) => line.verdict === 'pass').length} of ${good.length}`,
         good.reduce((sum, line) => sum + line.lostWrites, 0),
         ...COLUMNS.map((probe) => worst.get(probe)?.toFixed(1) ?? ''),
