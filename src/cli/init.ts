@@ -154,12 +154,15 @@ interface Written {
 
 async function cloudSpec(call: Call<InitFlags>, asks: boolean): Promise<Written> {
   const seen = await seenFrom(call);
-  const flags = { ...seen.answers, ...call.flags };
+  // Flags that were not given are there too, undefined.
+  const unasked = Object.entries(seen.answers).filter(([key]) => call.flags[key as Key] === undefined);
+  const flags = { ...call.flags, ...Object.fromEntries(unasked) };
   const { answersFor } = await import('./init-cloud.ts');
   const { cloudText, shapeOf } = await import('../spec/wizard/text.ts');
   const { DEFAULT_PRESET } = await import('../spec/presets/names.ts');
   const given = await answersFor(flags, asks);
-  const edit = asks ? '' : 'addresses and network cards that you did not give are examples: edit them\n';
+  const examples = seen.user === undefined ? 'addresses and network cards' : 'VIPs and floating addresses';
+  const edit = asks ? '' : `${examples} that you did not give are examples: edit them\n`;
   const next = (file: string): string => `${edit}next:\n${indent(table(nextSteps(file)))}\n`;
   const notes = seen.notes.map((note) => `look at: ${note}\n`).join('');
   const text = withUser(cloudText(given), seen.user);

@@ -17,6 +17,7 @@ function server(index: number, more: Partial<SeenServer> = {}): SeenServer {
       { name: 'eno4', up: false, addresses: [] },
     ],
     emptyDisks: 2,
+    memoryGiB: 64,
     board: false,
     ...more,
   };
@@ -54,6 +55,7 @@ describe('servers that are there', () => {
     expect(code).toBe(0);
     const seen = parseSeenServer(stdout, '192.0.2.1');
     expect(seen.name).not.toBe('');
+    expect(seen.memoryGiB).toBeGreaterThan(0);
     expect(seen.emptyDisks).toBeGreaterThanOrEqual(0);
   });
 });

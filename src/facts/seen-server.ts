@@ -12,6 +12,7 @@ for d in /sys/class/net/*; do
   if [ -e "$d/device" ] || [ -d "$d/bonding" ]; then echo "card \${d##*/}"; fi
 done
 printf 'disks %s\\n' "$(lsblk --json --output NAME,TYPE,FSTYPE,RO | tr -d '\\n')"
+sed -n 's/^MemTotal: *\\([0-9]*\\).*/memory \\1/p' /proc/meminfo
 if [ -e /dev/ipmi0 ]; then echo 'board yes'; fi
 echo ${END}
 `,
@@ -53,6 +54,7 @@ export function parseSeenServer(output: string, address: string): SeenServer {
     emptyDisks: (disks.blockdevices ?? []).filter(
       ({ type, fstype, ro, children }) => type === 'disk' && fstype === null && !ro && children === undefined,
     ).length,
+    memoryGiB: Math.round(Number(linesOf(lines, 'memory')[0] ?? 0) / 2 ** 20),
     board: linesOf(lines, 'board').length > 0,
   };
 } // prettier-ignore

@@ -26,6 +26,7 @@ export interface SeenServer {
   readonly routed: string | undefined;
   /** Whole disks with nothing on them. */
   readonly emptyDisks: number;
+  readonly memoryGiB: number;
   readonly board: boolean;
 }
 
@@ -58,6 +59,7 @@ export function answersOf(servers: readonly SeenServer[]): SeenAnswers {
     },
     notes: [
       ...(management === undefined ? [`the servers are in different networks: ${listed([...new Set(own.map((place) => place?.network ?? 'none'))])}`] : []),
+      ...unevenMemory(servers),
       ...otherCards(servers, own, management?.card),
       ...(free === undefined ? ['no network card without an address is free on all of them: instances are not reached from outside until there is one'] : []),
       ...servers.filter(({ board }) => board).map(({ name }) => `${name} has a board: with its address, bmc: { kind: ipmi, address: … } lets hastack switch its power`),
@@ -65,6 +67,17 @@ export function answersOf(servers: readonly SeenServer[]): SeenAnswers {
     ],
   };
 } // prettier-ignore
+
+/** The first ones run the cloud, the others its instances: those need the memory. */
+function unevenMemory(servers: readonly SeenServer[]): readonly string[] {
+  const bySize = servers.toSorted((a, b) => b.memoryGiB - a.memoryGiB);
+  const large = bySize.find((server) => servers.indexOf(server) < ENOUGH);
+  const small = bySize.findLast((server) => servers.indexOf(server) >= ENOUGH);
+  if (large === undefined || small === undefined || large.memoryGiB < 1.5 * small.memoryGiB) return [];
+  return [
+    `${large.name} runs the cloud with ${large.memoryGiB} GiB, ${small.name} instances with ${small.memoryGiB}: name the smaller servers first`,
+  ];
+}
 
 function namesOf(servers: readonly SeenServer[]): readonly string[] {
   const names = servers.map(({ name }) => plainName(name.split('.')[0] ?? ''));
