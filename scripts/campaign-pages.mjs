@@ -11,7 +11,11 @@ const PAGE = 'docs/reference/campaigns.md';
 function page() {
   const names = readdirSync(DIRECTORY, { withFileTypes: true })
     .filter(({ name }) => !name.startsWith('.'))
-    .flatMap((entry) => (entry.isDirectory() ? readdirSync(join(DIRECTORY, entry.name)).map((file) => `${entry.name}/${file}`) : entry.name))
+    .flatMap((entry) =>
+      entry.isDirectory()
+        ? readdirSync(join(DIRECTORY, entry.name)).map((file) => `${entry.name}/${file}`)
+        : entry.name,
+    )
     .filter((file) => file.endsWith('.jsonl'))
     .map((file) => file.slice(0, -'.jsonl'.length))
     .toSorted();

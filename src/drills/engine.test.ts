@@ -75,6 +75,7 @@ function runOf(drills: readonly Drill[], changes: Partial<DrillRun> = {}): { run
   const events: RunEvent[] = [];
   const cluster = {
     name: 'campus',
+    services: {},
     availability: {
       capabilities: { identity: 'critical' },
       tiers: [{ name: 'critical', survives: [], withinSeconds: 5 }],

@@ -1,7 +1,7 @@
 // Lines as iputils prints them, one every 100 ms.
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../lib/system-clock.ts';
-import { pingReader } from './outside-pings.ts';
+import { pingReader, startPings } from './outside-pings.ts';
 import type { Sample } from './sample.ts';
 
 const answer = (number: number, ms: number): string =>
@@ -36,4 +36,13 @@ it('takes none, a late one and the word of a router for failures', () => {
     [0, false],
     [100, false],
   ]);
+});
+
+it('reads what the real ping says, and does not take its refusal for an outage', async () => {
+  const samples: Sample[] = [];
+  const onSample = (sample: Sample): void => void samples.push(sample);
+  const pings = { address: '127.0.0.1', periodMs: 100, deadlineMs: 1000, clock: systemClock, onSample };
+  onTestFinished(await startPings(pings));
+  await expect.poll(() => samples.filter(({ ok }) => ok).length, { timeout: 5000 }).toBeGreaterThan(1);
+  await expect(startPings({ ...pings, periodMs: Number.NaN })).rejects.toThrow('cannot be run');
 });

@@ -89,6 +89,7 @@
   <meta_attributes id="mariadb-meta">
     <nvpair id="mariadb-meta-interleave" name="interleave" value="true"/>
     <nvpair id="mariadb-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="mariadb-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="mariadb" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="mariadb-unit">
@@ -105,6 +106,7 @@
   <meta_attributes id="hastack-galera-check-meta">
     <nvpair id="hastack-galera-check-meta-interleave" name="interleave" value="true"/>
     <nvpair id="hastack-galera-check-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="hastack-galera-check-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="hastack-galera-check" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="hastack-galera-check-unit">
@@ -121,6 +123,7 @@
   <meta_attributes id="memcached-meta">
     <nvpair id="memcached-meta-interleave" name="interleave" value="true"/>
     <nvpair id="memcached-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="memcached-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="memcached" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="memcached-unit">
@@ -137,6 +140,7 @@
   <meta_attributes id="haproxy-meta">
     <nvpair id="haproxy-meta-interleave" name="interleave" value="true"/>
     <nvpair id="haproxy-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="haproxy-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="haproxy" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="haproxy-unit">
@@ -153,6 +157,7 @@
   <meta_attributes id="hastack-cut-stale-sessions-meta">
     <nvpair id="hastack-cut-stale-sessions-meta-interleave" name="interleave" value="true"/>
     <nvpair id="hastack-cut-stale-sessions-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="hastack-cut-stale-sessions-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="hastack-cut-stale-sessions" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="hastack-cut-stale-sessions-unit">
@@ -169,6 +174,7 @@
   <meta_attributes id="keepalived-meta">
     <nvpair id="keepalived-meta-interleave" name="interleave" value="true"/>
     <nvpair id="keepalived-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="keepalived-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="keepalived" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="keepalived-unit">
@@ -185,6 +191,7 @@
   <meta_attributes id="keystone-meta">
     <nvpair id="keystone-meta-interleave" name="interleave" value="true"/>
     <nvpair id="keystone-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="keystone-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="keystone" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="keystone-unit">
@@ -201,6 +208,7 @@
   <meta_attributes id="rabbitmq-server-meta">
     <nvpair id="rabbitmq-server-meta-interleave" name="interleave" value="true"/>
     <nvpair id="rabbitmq-server-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="rabbitmq-server-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="rabbitmq-server" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="rabbitmq-server-unit">
@@ -217,6 +225,7 @@
   <meta_attributes id="etcd-meta">
     <nvpair id="etcd-meta-interleave" name="interleave" value="true"/>
     <nvpair id="etcd-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="etcd-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="etcd" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="etcd-unit">
@@ -233,6 +242,7 @@
   <meta_attributes id="glance-api-meta">
     <nvpair id="glance-api-meta-interleave" name="interleave" value="true"/>
     <nvpair id="glance-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="glance-api-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="glance-api" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="glance-api-unit">
@@ -249,6 +259,7 @@
   <meta_attributes id="cinder-api-meta">
     <nvpair id="cinder-api-meta-interleave" name="interleave" value="true"/>
     <nvpair id="cinder-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="cinder-api-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="cinder-api" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="cinder-api-unit">
@@ -265,6 +276,7 @@
   <meta_attributes id="cinder-scheduler-meta">
     <nvpair id="cinder-scheduler-meta-interleave" name="interleave" value="true"/>
     <nvpair id="cinder-scheduler-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="cinder-scheduler-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="cinder-scheduler" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="cinder-scheduler-unit">
@@ -281,6 +293,7 @@
   <meta_attributes id="cinder-volume-meta">
     <nvpair id="cinder-volume-meta-interleave" name="interleave" value="true"/>
     <nvpair id="cinder-volume-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="cinder-volume-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="cinder-volume" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="cinder-volume-unit">
@@ -297,6 +310,7 @@
   <meta_attributes id="cinder-backup-meta">
     <nvpair id="cinder-backup-meta-interleave" name="interleave" value="true"/>
     <nvpair id="cinder-backup-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="cinder-backup-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="cinder-backup" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="cinder-backup-unit">
@@ -313,6 +327,7 @@
   <meta_attributes id="hastack-horizon-meta">
     <nvpair id="hastack-horizon-meta-interleave" name="interleave" value="true"/>
     <nvpair id="hastack-horizon-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="hastack-horizon-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="hastack-horizon" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="hastack-horizon-unit">
@@ -329,6 +344,7 @@
   <meta_attributes id="placement-api-meta">
     <nvpair id="placement-api-meta-interleave" name="interleave" value="true"/>
     <nvpair id="placement-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="placement-api-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="placement-api" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="placement-api-unit">
@@ -345,6 +361,7 @@
   <meta_attributes id="nova-api-meta">
     <nvpair id="nova-api-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-api-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="nova-api" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-api-unit">
@@ -361,6 +378,7 @@
   <meta_attributes id="nova-api-metadata-meta">
     <nvpair id="nova-api-metadata-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-api-metadata-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-api-metadata-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="nova-api-metadata" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-api-metadata-unit">
@@ -377,6 +395,7 @@
   <meta_attributes id="nova-conductor-meta">
     <nvpair id="nova-conductor-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-conductor-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-conductor-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="nova-conductor" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-conductor-unit">
@@ -393,6 +412,7 @@
   <meta_attributes id="nova-scheduler-meta">
     <nvpair id="nova-scheduler-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-scheduler-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-scheduler-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="nova-scheduler" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-scheduler-unit">
@@ -409,6 +429,7 @@
   <meta_attributes id="nova-novncproxy-meta">
     <nvpair id="nova-novncproxy-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-novncproxy-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-novncproxy-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="nova-novncproxy" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-novncproxy-unit">
@@ -425,6 +446,7 @@
   <meta_attributes id="hastack-instance-ha-meta">
     <nvpair id="hastack-instance-ha-meta-interleave" name="interleave" value="true"/>
     <nvpair id="hastack-instance-ha-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="hastack-instance-ha-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="hastack-instance-ha" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="hastack-instance-ha-unit">
@@ -441,6 +463,7 @@
   <meta_attributes id="ovn-ovsdb-server-nb-meta">
     <nvpair id="ovn-ovsdb-server-nb-meta-interleave" name="interleave" value="true"/>
     <nvpair id="ovn-ovsdb-server-nb-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="ovn-ovsdb-server-nb-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="ovn-ovsdb-server-nb" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="ovn-ovsdb-server-nb-unit">
@@ -457,6 +480,7 @@
   <meta_attributes id="ovn-ovsdb-server-sb-meta">
     <nvpair id="ovn-ovsdb-server-sb-meta-interleave" name="interleave" value="true"/>
     <nvpair id="ovn-ovsdb-server-sb-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="ovn-ovsdb-server-sb-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="ovn-ovsdb-server-sb" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="ovn-ovsdb-server-sb-unit">
@@ -473,6 +497,7 @@
   <meta_attributes id="ovn-northd-meta">
     <nvpair id="ovn-northd-meta-interleave" name="interleave" value="true"/>
     <nvpair id="ovn-northd-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="ovn-northd-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="ovn-northd" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="ovn-northd-unit">
@@ -489,6 +514,7 @@
   <meta_attributes id="ovn-central-meta">
     <nvpair id="ovn-central-meta-interleave" name="interleave" value="true"/>
     <nvpair id="ovn-central-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="ovn-central-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="ovn-central" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="ovn-central-unit">
@@ -505,6 +531,7 @@
   <meta_attributes id="neutron-api-meta">
     <nvpair id="neutron-api-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-api-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="neutron-api" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-api-unit">
@@ -521,6 +548,7 @@
   <meta_attributes id="neutron-rpc-server-meta">
     <nvpair id="neutron-rpc-server-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-rpc-server-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-rpc-server-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="neutron-rpc-server" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-rpc-server-unit">
@@ -537,6 +565,7 @@
   <meta_attributes id="neutron-periodic-workers-meta">
     <nvpair id="neutron-periodic-workers-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-periodic-workers-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-periodic-workers-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="neutron-periodic-workers" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-periodic-workers-unit">
@@ -553,6 +582,7 @@
   <meta_attributes id="neutron-ovn-maintenance-worker-meta">
     <nvpair id="neutron-ovn-maintenance-worker-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-ovn-maintenance-worker-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-ovn-maintenance-worker-meta-clone-max" name="clone-max" value="3"/>
   </meta_attributes>
   <primitive id="neutron-ovn-maintenance-worker" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-ovn-maintenance-worker-unit">
