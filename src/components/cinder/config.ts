@@ -64,6 +64,9 @@ function backendSection(ctx: HostContext, store: VolumeStore): OptionTable {
         rbd_ceph_conf: '/etc/ceph/ceph.conf',
         // The libvirt secret with the key has this UUID on every compute host.
         rbd_secret_uuid: ctx.secret(CEPH_FSID_SECRET),
+        // Clones of volumes are whole copies. Cinder 26 never frees a volume that has shared its blocks with one, nor the image
+        // that it came from (drivers/rbd.py, _delete_volume returns before it). Volumes from images and snapshots still share.
+        rbd_max_clone_depth: 0,
         // A Ceph without a majority must not hold every thread of the service.
         rados_connect_timeout: 10,
         report_discard_supported: true,

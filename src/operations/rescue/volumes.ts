@@ -27,7 +27,7 @@ interface Volume {
 
 /** The first in which a cluster of services can be given a volume that is there already. */
 const MANAGEABLE = '3.16';
-/** Cloning takes seconds on Ceph, and as long as the copy elsewhere. */
+/** All of its data are copied, which may be terabytes. */
 const COPY_MS = 12 * 3600_000;
 
 /** Resolves with the id of the copy. */
