@@ -5,6 +5,7 @@
 // openvswitch module (containers). Tunnels then need their address on a bridge of the switch, so the network that
 // carries them must be for tunnels only. Manual: ovs-vswitchd.conf.db(5), Documentation/howto/userspace-tunneling.
 import type { BridgePort } from '../../facts/way-in.ts';
+import { formatCidr, parseCidr } from '../../lib/cidr.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import type { ComponentStep, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -136,7 +137,22 @@ move() {
 }
 mode=\${1:-set}
 ${[...links, ...tunnel].map((name) => sh`up ${name}`).join('\n')}
-${tunnel.length === 0 ? '' : `${sh`move ${tunnel} ${tunnelAddress(ctx)}`}\n`}exit "$rc"
+${tunnel.length === 0 ? '' : `${sh`move ${tunnel} ${tunnelAddress(ctx)}`}\n${tunnelRoutes(ctx)}`}exit "$rc"
+`;
+}
+
+/**
+ * The host gives the interface its address again when its cable is plugged in, and with it a route on which no tunnel leaves.
+ * Routes to the two halves of the network come before that one, for the kernel and for the switch, which knows no metrics.
+ */
+function tunnelRoutes(ctx: HostContext): string {
+  const whole = parseCidr(tunnelAddress(ctx));
+  if (whole === undefined) return '';
+  const firsts = [whole.first, (whole.first + whole.last + 1n) / 2n];
+  return `${sh`for half in ${firsts.map((first) => formatCidr({ ...whole, first, prefix: whole.prefix + 1 }))}; do`}
+  ip -${whole.family} route show "$half" dev ${TUNNEL_BRIDGE} 2>/dev/null | grep -q . && continue
+  [ "$mode" != check ] && ip route replace "$half" dev ${TUNNEL_BRIDGE} || rc=1
+done
 `;
 }
 
