@@ -52,5 +52,6 @@ describe('a chassis', () => {
     const text = script.type === 'file' ? script.content : '';
     execFileSync('sh', ['-n'], { input: text });
     expect(text).toContain('move tun0 br-tunnel 192.168.250.1/24');
+    expect(text).toContain('for half in 192.168.250.0/25 192.168.250.128/25;');
   });
 });
