@@ -77,9 +77,9 @@ export async function live(run: DrillRun, parts: LiveParts): Promise<Story> {
   const { objection, ...failed } = await failAndHold(acting);
   const healMs = clock.monotonic();
   mark('heal', `healing ${fault.target}`);
-  const healed = await healAndWait(acting);
+  const { healedMs, ...healed } = await healAndWait(acting);
   // Health checks say nothing of an instance that still boots.
-  const left = drill.healWithinSeconds * 1000 - (clock.monotonic() - healMs);
+  const left = drill.healWithinSeconds * 1000 - (clock.monotonic() - healedMs);
   const deadlineMs = Math.max(10_000, left);
   const backAtEnd = await until({ clock, periodMs: 200, deadlineMs, signal }, () => quiet(2000));
   mark('stopped', 'probes stopped');
@@ -119,6 +119,7 @@ async function healAndWait({ run, drill, fault, mark }: Acting) {
   const began = clock.monotonic();
   await heal(fault);
   mark('healed', `${fault.target} is being brought back`);
+  const healedMs = clock.monotonic();
   let health: HealthState = { healthy: false, problems: [] };
   const deadlineMs = drill.healWithinSeconds * 1000;
   const healthy = await until({ clock, periodMs: 1000, deadlineMs, signal }, async () => {
@@ -126,7 +127,7 @@ async function healAndWait({ run, drill, fault, mark }: Acting) {
     return health.healthy;
   });
   mark('healthy', healthy ? 'every health check is green' : 'health checks are still red');
-  return { health, healSeconds: healthy ? Math.round(clock.monotonic() - began) / 1000 : null };
+  return { health, healedMs, healSeconds: healthy ? Math.round(clock.monotonic() - began) / 1000 : null };
 }
 
 async function heal(fault: Fault): Promise<void> {
