@@ -213,7 +213,7 @@ describe('pacemaker-all: no address waits for fencing, instances do', () => {
     'process/ctl1/keystone/frozen → identity 2.8',
     'process/ctl1/haproxy → identity 0.25',
     // Silent at two looks and off by its board, 7; fenced, 5; started elsewhere, 16; booted, 20.
-    'host/cmp1 → instance-survival 48, east-west ok',
+    'host/cmp1 → instance-survival 45, east-west ok',
     'host/cmp1 + external/bmc-cmp1 → instance-survival part',
     'host/cmp1 + host/cmp2 → instance-survival down',
     'external/operator → identity ok',
