@@ -206,7 +206,8 @@ class Compute:
         return Answer({"servers": json.loads(sys.argv[2]), "migrations": [
             {"instance_uuid": "a", "created_at": "1", "status": "completed"}, {"instance_uuid": "b", "created_at": "2", "status": "pre-migrating"}]})
     def put(self, path, json): calls.append(sorted(json))
-    def post(self, path, json, raise_exc):
+    def post(self, path, json, raise_exc, connect_retries):
+        assert connect_retries == 0
         calls.append(path)
         return Answer({})
 scope.update(is_deciding=lambda host: True, fenced_remotes=lambda: {"cmp1"}, api=lambda *_, **__: Compute(), say=lambda *_: None)

@@ -118,6 +118,11 @@ def set_service(compute, service, **change):
     compute.put("/os-services/" + service["id"], json=change)
 
 
+def act_on(compute, server, action):
+    """Never sent again when the connection broke: Nova may have begun, and would begin once more."""
+    return compute.post("/servers/" + server["id"] + "/action", json=action, raise_exc=False, connect_retries=0)
+
+
 def servers_where(compute, query):
     """All of them, page by page."""
     servers, marker = [], ""
@@ -266,7 +271,8 @@ class Keeper:
             say(host, "has nothing left that could be started elsewhere")
             for server in refused_only(servers, tried):
                 # Its host starts it if it ran, and tells Nova if it did not.
-                self.compute.post("/servers/" + server["id"] + "/action", json={"os-resetState": {"state": "active"}})
+                answer = act_on(self.compute, server, {"os-resetState": {"state": "active"}})
+                say(host, server["id"], "waits for its host" if answer.ok else "stays in ERROR: " + answer.text)
             # First, so that whoever is killed in between does it again. One that is on stays on.
             power_on(host)
             reason = service["disabled_reason"].replace(MOVING, MOVED)
@@ -300,9 +306,7 @@ class Keeper:
         tries = self.tried[host].get(server["id"], (0, 0))[0]
         self.tried[host][server["id"]] = (tries + 1, time.monotonic())
         self.moving[host] += 1
-        answer = self.compute.post(
-            "/servers/" + server["id"] + "/action", json={"evacuate": {}}, raise_exc=False
-        )
+        answer = act_on(self.compute, server, {"evacuate": {}})
         say(host, server["id"], "is being started elsewhere" if answer.ok else "cannot be started elsewhere: " + answer.text)
 
     def report(self, state):
