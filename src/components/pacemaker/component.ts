@@ -23,6 +23,7 @@ import { hostLeaves, hostReturns } from './absence.ts';
 import { COROSYNC_CONF, COROSYNC_PORT, corosyncConf, linkUses } from './corosync.ts';
 import { resourceRecovery } from './failed-resources.ts';
 import { fenceDevices, isFenced, passwordScripts } from './fencing.ts';
+import { lateJoin } from './late-join.ts';
 import { leaveAlone, watchAgain } from './leave-alone.ts';
 import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
 import { AUTHKEY, REMOTE_KEY, remoteNodes } from './remotes.ts';
@@ -79,6 +80,7 @@ function files(ctx: HostContext): readonly Resource[] {
     file({ path: REMOTE_KEY, content: ctx.secret(AUTHKEY), mode: '0440', group: 'haclient', secret: true }),
     file({ path: COROSYNC_CONF, content: corosyncConf(ctx) }),
     file({ path: AGENT_PATH, content: UNIT_AGENT, mode: '0755' }),
+    ...lateJoin(ctx),
     ...passwordScripts(ctx),
   ];
 }
