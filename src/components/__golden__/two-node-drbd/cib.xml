@@ -151,6 +151,7 @@
   <meta_attributes id="memcached-meta">
     <nvpair id="memcached-meta-interleave" name="interleave" value="true"/>
     <nvpair id="memcached-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="memcached-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="memcached" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="memcached-unit">
@@ -167,6 +168,7 @@
   <meta_attributes id="haproxy-meta">
     <nvpair id="haproxy-meta-interleave" name="interleave" value="true"/>
     <nvpair id="haproxy-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="haproxy-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="haproxy" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="haproxy-unit">
@@ -183,6 +185,7 @@
   <meta_attributes id="hastack-cut-stale-sessions-meta">
     <nvpair id="hastack-cut-stale-sessions-meta-interleave" name="interleave" value="true"/>
     <nvpair id="hastack-cut-stale-sessions-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="hastack-cut-stale-sessions-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="hastack-cut-stale-sessions" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="hastack-cut-stale-sessions-unit">
@@ -199,6 +202,7 @@
   <meta_attributes id="keepalived-meta">
     <nvpair id="keepalived-meta-interleave" name="interleave" value="true"/>
     <nvpair id="keepalived-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="keepalived-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="keepalived" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="keepalived-unit">
@@ -215,6 +219,7 @@
   <meta_attributes id="keystone-meta">
     <nvpair id="keystone-meta-interleave" name="interleave" value="true"/>
     <nvpair id="keystone-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="keystone-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="keystone" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="keystone-unit">
@@ -231,6 +236,7 @@
   <meta_attributes id="hastack-horizon-meta">
     <nvpair id="hastack-horizon-meta-interleave" name="interleave" value="true"/>
     <nvpair id="hastack-horizon-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="hastack-horizon-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="hastack-horizon" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="hastack-horizon-unit">
@@ -247,6 +253,7 @@
   <meta_attributes id="ovn-northd-meta">
     <nvpair id="ovn-northd-meta-interleave" name="interleave" value="true"/>
     <nvpair id="ovn-northd-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="ovn-northd-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="ovn-northd" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="ovn-northd-unit">
@@ -263,6 +270,7 @@
   <meta_attributes id="ovn-central-meta">
     <nvpair id="ovn-central-meta-interleave" name="interleave" value="true"/>
     <nvpair id="ovn-central-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="ovn-central-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="ovn-central" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="ovn-central-unit">
@@ -279,6 +287,7 @@
   <meta_attributes id="neutron-api-meta">
     <nvpair id="neutron-api-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-api-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="neutron-api" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-api-unit">
@@ -295,6 +304,7 @@
   <meta_attributes id="neutron-rpc-server-meta">
     <nvpair id="neutron-rpc-server-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-rpc-server-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-rpc-server-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="neutron-rpc-server" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-rpc-server-unit">
@@ -311,6 +321,7 @@
   <meta_attributes id="neutron-periodic-workers-meta">
     <nvpair id="neutron-periodic-workers-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-periodic-workers-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-periodic-workers-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="neutron-periodic-workers" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-periodic-workers-unit">
@@ -327,6 +338,7 @@
   <meta_attributes id="neutron-ovn-maintenance-worker-meta">
     <nvpair id="neutron-ovn-maintenance-worker-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-ovn-maintenance-worker-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-ovn-maintenance-worker-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="neutron-ovn-maintenance-worker" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-ovn-maintenance-worker-unit">
@@ -343,6 +355,7 @@
   <meta_attributes id="neutron-ovn-metadata-agent-meta">
     <nvpair id="neutron-ovn-metadata-agent-meta-interleave" name="interleave" value="true"/>
     <nvpair id="neutron-ovn-metadata-agent-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="neutron-ovn-metadata-agent-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="neutron-ovn-metadata-agent" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="neutron-ovn-metadata-agent-unit">
@@ -359,6 +372,7 @@
   <meta_attributes id="placement-api-meta">
     <nvpair id="placement-api-meta-interleave" name="interleave" value="true"/>
     <nvpair id="placement-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="placement-api-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="placement-api" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="placement-api-unit">
@@ -375,6 +389,7 @@
   <meta_attributes id="nova-api-meta">
     <nvpair id="nova-api-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-api-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="nova-api" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-api-unit">
@@ -391,6 +406,7 @@
   <meta_attributes id="nova-api-metadata-meta">
     <nvpair id="nova-api-metadata-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-api-metadata-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-api-metadata-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="nova-api-metadata" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-api-metadata-unit">
@@ -407,6 +423,7 @@
   <meta_attributes id="nova-conductor-meta">
     <nvpair id="nova-conductor-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-conductor-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-conductor-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="nova-conductor" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-conductor-unit">
@@ -423,6 +440,7 @@
   <meta_attributes id="nova-scheduler-meta">
     <nvpair id="nova-scheduler-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-scheduler-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-scheduler-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="nova-scheduler" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-scheduler-unit">
@@ -439,6 +457,7 @@
   <meta_attributes id="nova-novncproxy-meta">
     <nvpair id="nova-novncproxy-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-novncproxy-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-novncproxy-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="nova-novncproxy" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-novncproxy-unit">
@@ -455,6 +474,7 @@
   <meta_attributes id="libvirtd-meta">
     <nvpair id="libvirtd-meta-interleave" name="interleave" value="true"/>
     <nvpair id="libvirtd-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="libvirtd-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="libvirtd" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="libvirtd-unit">
@@ -471,6 +491,7 @@
   <meta_attributes id="nova-compute-meta">
     <nvpair id="nova-compute-meta-interleave" name="interleave" value="true"/>
     <nvpair id="nova-compute-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-compute-meta-clone-max" name="clone-max" value="2"/>
   </meta_attributes>
   <primitive id="nova-compute" class="ocf" provider="hastack" type="unit">
     <instance_attributes id="nova-compute-unit">
