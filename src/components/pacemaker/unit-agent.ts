@@ -3,6 +3,8 @@
 // Pacemaker has a class for units of its own. It waits until a start is over, and until then it decides nothing else for the
 // whole cluster: a database that copies its data for an hour would keep it from fencing anybody. This agent gives the order
 // and is done; a unit that is on its way counts as running. What systemd restarts by itself it still restarts, at once.
+// One that waits is on its way too: for another unit, or at its gate, as MariaDB for its peers. Taken for failed, it would be stopped
+// just when it may go on (measured after power cuts: minutes of that).
 // Manual: Open Cluster Framework Resource Agent API 1.1; Pacemaker Explained, "Resource Agents"
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
@@ -20,13 +22,19 @@ const STOP_SECONDS = 1800;
 export const UNIT_AGENT = `#!/bin/sh
 # Written by hastack. A systemd unit as a resource of Pacemaker. Exit codes: 0 running, 1 failed, 7 stopped, 3 unknown action.
 unit=$OCF_RESKEY_unit
-state() { systemctl show --property=ActiveState --value -- "$unit"; }
+state() {
+  case $(systemctl show --property=ActiveState,Job,Result -- "$unit") in
+    *Job=[1-9]* | *Result=exec-condition*) echo waiting ;;
+    *ActiveState=inactive*) echo inactive ;;
+    *ActiveState=failed*) echo failed ;;
+  esac
+}
 
 case $1 in
   start)
     systemctl reset-failed -- "$unit" 2>/dev/null
     systemctl start --no-block -- "$unit" || exit 1
-    # Until systemd has begun: a look right after this would else find it stopped.
+    # One that does not come is given time: Pacemaker tries again at once.
     for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
       case $(state) in
         inactive) sleep 0.5 ;;
@@ -35,7 +43,10 @@ case $1 in
       esac
     done
     exit 1 ;;
-  stop) systemctl stop -- "$unit" || exit 1 ;;
+  stop)
+    systemctl stop -- "$unit" || exit 1
+    # It waits no longer.
+    systemctl reset-failed -- "$unit" 2>/dev/null ;;
   monitor)
     # systemd keeps this link while a unit runs or is on its way. To ask it costs ten times as much.
     [ ! -L "/run/systemd/units/invocation:\${unit%.service}.service" ] || exit 0
