@@ -58,12 +58,9 @@ export async function attemptDrill(context: AttemptContext): Promise<AttemptResu
   if (stopped !== undefined) {
     return refused(context, startedAt, `${stopped} may run instances of users, which would stop with it`);
   }
-  const { duringFault, afterwards } = drill;
-  const look = duringFault && (() => duringFault(faultContext, host));
-  const lookAfter = afterwards && (() => afterwards(faultContext, host));
   const probing = await beginProbing(context, placement);
   try {
-    const story = await live(run, { drill, fault, probing, look, lookAfter });
+    const story = await live(run, { drill, fault, probing, context: faultContext, host });
     const { loopLagMs } = await probing.probes.stop();
     const log = probing.probes.logs.get('mariadb-set');
     const ledger = log

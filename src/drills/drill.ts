@@ -61,6 +61,9 @@ export interface FaultContext {
   readonly began: number;
 }
 
+/** Resolves with what is wrong. */
+export type Look = () => Promise<string | undefined>;
+
 export interface Drill {
   readonly name: string;
   readonly title: string;
@@ -98,6 +101,8 @@ export interface Drill {
   readonly duringFault?: (context: FaultContext, host: string) => Promise<string | undefined>;
   /** Looked at when every health check is green again: what must have been true meanwhile. Resolves with what was wrong. */
   readonly afterwards?: (context: FaultContext, host: string) => Promise<string | undefined>;
+  /** Notes how things are right before the fault; what it resolves with compares when `afterwards` looks. */
+  readonly before?: (context: FaultContext, host: string) => Promise<Look | undefined>;
   /** No request of these may fail, not even for a moment. */
   readonly noFailures?: readonly ProbeName[];
   /** Nobody takes over: the outage ends only with the repair, and counts until then. */

@@ -4,7 +4,7 @@
 // reach the healing. A heal that fails is an error of its own, which says that a part is still down.
 import type { DrillMark, DrillMarkKind } from '../model/drill.ts';
 import { HastackError } from '../model/error.ts';
-import type { Drill } from './drill.ts';
+import type { Drill, FaultContext } from './drill.ts';
 import type { Fault } from './faults/fault.ts';
 import type { ProbeConfig } from './probes/config.ts';
 import type { ProbeRun } from './probes/run.ts';
@@ -47,10 +47,9 @@ export interface LiveParts {
   readonly drill: Drill;
   readonly fault: Fault;
   readonly probing: Probing;
-  /** Looks at what must be true while the part is failed. */
-  readonly look?: (() => Promise<string | undefined>) | undefined;
-  /** Looks at what must have been true, when all is well again. */
-  readonly lookAfter?: (() => Promise<string | undefined>) | undefined;
+  readonly context: FaultContext;
+  /** The one that is failed. */
+  readonly host: string;
 }
 
 interface Acting extends LiveParts {
@@ -60,7 +59,7 @@ interface Acting extends LiveParts {
 }
 
 export async function live(run: DrillRun, parts: LiveParts): Promise<Story> {
-  const { drill, fault, probing } = parts;
+  const { drill, fault, probing, context, host } = parts;
   const { clock, signal } = run;
   const marks: DrillMark[] = [];
   const mark = (kind: DrillMarkKind, detail: string): void => {
@@ -74,6 +73,7 @@ export async function live(run: DrillRun, parts: LiveParts): Promise<Story> {
   }
   const fromMs = clock.monotonic() - STEADY_MS;
   mark('steady', 'every probe succeeds');
+  const compare = await drill.before?.(context, host);
   const { objection, ...failed } = await failAndHold(acting);
   const healMs = clock.monotonic();
   mark('heal', `healing ${fault.target}`);
@@ -83,12 +83,12 @@ export async function live(run: DrillRun, parts: LiveParts): Promise<Story> {
   const deadlineMs = Math.max(10_000, left);
   const backAtEnd = await until({ clock, periodMs: 200, deadlineMs, signal }, () => quiet(2000));
   mark('stopped', 'probes stopped');
-  const after = healed.health.healthy ? await parts.lookAfter?.() : undefined;
-  const objections = [objection, after].filter((each) => each !== undefined);
+  const after = healed.health.healthy ? [await drill.afterwards?.(context, host), await compare?.()] : [];
+  const objections = [objection, ...after].filter((each) => each !== undefined);
   return { marks, fromMs, healMs, ...failed, ...healed, backAtEnd, objections };
 }
 
-async function failAndHold({ run, drill, fault, probing, mark, quiet, look }: Acting) {
+async function failAndHold({ run, drill, fault, probing, mark, quiet, context, host }: Acting) {
   const { clock, signal } = run;
   // Nothing is failed yet: when this is refused there is nothing to heal.
   await fault.guard(drill.holdAtMostSeconds + GUARD_EXTRA_SECONDS, signal);
@@ -106,7 +106,8 @@ async function failAndHold({ run, drill, fault, probing, mark, quiet, look }: Ac
         return clock.monotonic() - failedAt >= holdMs && quiet(BACK_QUIET_MS);
       },
     );
-    return { backBeforeHeal, objection: await look?.(), partBack: await fault.restored(signal) };
+    const objection = await drill.duringFault?.(context, host);
+    return { backBeforeHeal, objection, partBack: await fault.restored(signal) };
   } catch (error) {
     run.emit({ event: 'warning', message: `${drill.name}: stopped in the middle, healing ${fault.target}` });
     await heal(fault);

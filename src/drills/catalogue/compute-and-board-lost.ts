@@ -26,7 +26,7 @@ const drill: Drill = {
   },
 };
 
-function withoutBoard({ evacuates: _usual, ...plain }: Drill): Drill {
+function withoutBoard({ evacuates: _usual, before: _ofVolumes, ...plain }: Drill): Drill {
   return {
     ...plain,
     shape: (cluster) => watchedHosts(cluster).length > 0,

@@ -2,6 +2,7 @@
 import type { Drill } from '../drill.ts';
 import { cutOffHost } from '../faults/cut-off-host.ts';
 import { ranTwice } from '../faults/runs-once.ts';
+import { volumeLocks } from '../faults/volume-locks.ts';
 
 const drill: Drill = {
   name: 'compute-cut-off',
@@ -23,6 +24,7 @@ const drill: Drill = {
   fences: true,
   evacuates: true,
   duringFault: ranTwice,
+  before: volumeLocks,
   afterwards: ranTwice,
   // Its instances answer until it is switched off, half a minute later.
   holdSeconds: 90,

@@ -2,6 +2,7 @@
 import type { Drill } from '../drill.ts';
 import { powerOff } from '../faults/power-off.ts';
 import { ranTwice } from '../faults/runs-once.ts';
+import { volumeLocks } from '../faults/volume-locks.ts';
 
 const drill: Drill = {
   name: 'compute-lost',
@@ -21,6 +22,7 @@ const drill: Drill = {
     'instance-records': { median: 120, worst: 120 },
   }),
   evacuates: true,
+  before: volumeLocks,
   afterwards: ranTwice,
   holdSeconds: 20,
   holdAtMostSeconds: 240,

@@ -1,4 +1,5 @@
-// The quorum device of a pair hears nobody and is heard by nobody, as when it is off: the two servers go on as they are.
+// The quorum device hears nobody and is heard by nobody, as when it is off: the members go on as they are.
+import { hasMirror } from '../../components/oslo/mirror.ts';
 import type { Drill, FaultContext } from '../drill.ts';
 import { noticed } from '../faults/evidence.ts';
 import { isolateHost } from '../faults/network-faults.ts';
@@ -12,7 +13,7 @@ const drill: Drill = {
   description:
     'Cuts the quorum device off from everything but ssh, and connects it again: nobody may notice, nothing may move, and `status` must tell.',
   fault: 'host-isolated',
-  services: ['qdevice', 'mariadb'],
+  services: ['qdevice'],
   probes: ['http-get', 'token-validate', 'token-issue', 'mariadb-set'],
   target: ({ members }) => members('qdevice')[0],
   wants: 'a quorum device',
@@ -30,7 +31,8 @@ const drill: Drill = {
   healWithinSeconds: 120,
 };
 
-async function staysWhereItWas({ hosts, clock, placement: { writer = '' } }: FaultContext) {
+async function staysWhereItWas({ cluster, hosts, clock, placement: { writer = '' } }: FaultContext) {
+  if (!hasMirror(cluster)) return undefined;
   await clock.sleep(SETTLED_SECONDS * 1000);
   const { code } = await hosts.run(writer, `grep -q '^ *0: .* ro:Primary/' /proc/drbd`);
   return code === 0 ? undefined : `the services have left ${writer}`;
