@@ -6,6 +6,7 @@ import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { PacemakerOverview } from '../../src/components/pacemaker/overview.ts';
+import { AGENT_PATH } from '../../src/components/pacemaker/unit-agent.ts';
 import type { Status } from '../../src/flows/status.ts';
 import type { FindingReport } from '../../src/model/finding.ts';
 import type { Plan } from '../../src/model/resource.ts';
@@ -65,6 +66,25 @@ attrd_updater --name 'fail-count-memcached#monitor_20000' --update INFINITY`,
     expect(report).toMatchObject({ state: 'repaired', left: [] });
     expect(report.steps.map(({ does }) => does).join('\n')).toMatch(/try memcached on[^]*start fence-/);
     expect(await overview()).toMatchObject({ failed: [], fencing: { ready: true } });
+  });
+
+  it.each([
+    ['at its gate', 'ExecCondition=/bin/false'],
+    ['for another unit', '[Unit]\nWants=test-slow.service\nAfter=test-slow.service'],
+  ])('a unit that waits %s counts as running until it is stopped', async (_title, wait) => {
+    const said = await on(
+      goes,
+      `cd /run/systemd/system
+printf '[Service]\nExecStart=/bin/sleep 60\n${wait}\n' >test-waits.service
+printf '[Service]\nType=oneshot\nExecStart=/bin/sleep 60\n' >test-slow.service
+systemctl daemon-reload
+systemd-run --quiet --unit test-names --property After=test-waits.service sleep 60
+for action in monitor start monitor stop monitor; do
+  OCF_RESKEY_unit=test-waits ${AGENT_PATH} $action && echo 0 || echo $?; sleep 1
+done
+systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-waits.service test-slow.service`,
+    );
+    expect(said.trim().split(/\s+/)).toEqual(['7', '0', '0', '0', '7']);
   });
 
   it('plan names what was made by hand, and changes nothing', async () => {

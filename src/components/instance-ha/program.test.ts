@@ -222,3 +222,26 @@ print(json.dumps(calls))`;
   const output = execFileSync('python3', ['-c', script, INSTANCE_HA_PROGRAM, JSON.stringify([server('a'), arrived])]);
   expect(JSON.parse(output.toString())).toEqual([['forced_down'], ['disabled_reason', 'status'], '/servers/a/action']);
 });
+
+it('a board that does not answer keeps nothing waiting but its own host', () => {
+  const script = `
+import json, subprocess, sys, threading
+scope = {"__name__": "program"}
+exec(sys.argv[1], scope)
+calls, given_up = [], threading.Event()
+class Compute:
+    def put(self, path, json): calls.append(json["disabled_reason"])
+def command(*words, timeout):
+    given_up.wait(2)
+    calls.append(words[1])
+    return subprocess.CompletedProcess(words, 1, "", "")
+scope.update(command=command, api=lambda *_, **__: Compute(), say=lambda *_: None)
+keeper = scope["Keeper"]({"atOnce": 5, "boards": {}})
+look = lambda: keeper.handle("cmp1", {"id": "s", "disabled_reason": scope["MOVING"]}, True, False, [])
+look(), look(), calls.append("other hosts"), given_up.set()
+keeper.releasing["cmp1"].join()
+look()
+print(json.dumps(calls))`;
+  const output = execFileSync('python3', ['-c', script, INSTANCE_HA_PROGRAM]);
+  expect(JSON.parse(output.toString())).toEqual(['other hosts', '--unfence', MOVED]);
+});

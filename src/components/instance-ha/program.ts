@@ -95,8 +95,15 @@ def online(kind):
 
 
 def power_on(host):
-    done = command("stonith_admin", "--unfence", host, "--timeout", "120", timeout=180)
-    say(host, "is switched on" if done.returncode == 0 else "cannot be switched on: " + done.stderr.strip())
+    """Beside the rest: a board that died with its host takes minutes, and instances of other hosts may wait."""
+
+    def unfence():
+        done = command("stonith_admin", "--unfence", host, "--timeout", "120", timeout=180)
+        say(host, "is switched on" if done.returncode == 0 else "cannot be switched on: " + done.stderr.strip())
+
+    thread = threading.Thread(target=unfence, daemon=True)
+    thread.start()
+    return thread
 
 
 # Members that run instances.
@@ -174,6 +181,7 @@ class Keeper:
         self.moving = {}
         self.said = set()
         self.switched_on = {}
+        self.releasing = {}
 
     def once(self, *words):
         if words not in self.said:
@@ -256,6 +264,7 @@ class Keeper:
         if step == "force_down":
             say(host, "is lost and switched off")
             tried.clear()
+            self.releasing.pop(host, None)
             # In this order: Nova waits for a host that it is told to disable.
             set_service(self.compute, service, forced_down=True)
             before = BEFORE + (service["disabled_reason"] or "") if service["status"] == "disabled" else ""
@@ -268,15 +277,7 @@ class Keeper:
             for server in moves:
                 self.move(host, server)
         elif step == "release":
-            say(host, "has nothing left that could be started elsewhere")
-            for server in refused_only(servers, tried):
-                # Its host starts it if it ran, and tells Nova if it did not.
-                answer = act_on(self.compute, server, {"os-resetState": {"state": "active"}})
-                say(host, server["id"], "waits for its host" if answer.ok else "stays in ERROR: " + answer.text)
-            # First, so that whoever is killed in between does it again. One that is on stays on.
-            power_on(host)
-            reason = service["disabled_reason"].replace(MOVING, MOVED)
-            set_service(self.compute, service, status="disabled", disabled_reason=reason)
+            self.release(host, service, servers)
         elif step == "force_up":
             # Refused until nova-compute there has taken away what was started elsewhere.
             answer = self.compute.put("/os-services/" + service["id"], json={"forced_down": False}, raise_exc=False)
@@ -298,6 +299,20 @@ class Keeper:
             for server in servers
             if server not in waiting
         ]
+
+    def release(self, host, service, servers):
+        if host not in self.releasing:
+            say(host, "has nothing left that could be started elsewhere")
+            for server in refused_only(servers, self.tried[host]):
+                # Its host starts it if it ran, and tells Nova if it did not.
+                answer = act_on(self.compute, server, {"os-resetState": {"state": "active"}})
+                say(host, server["id"], "waits for its host" if answer.ok else "stays in ERROR: " + answer.text)
+            self.releasing[host] = power_on(host)
+        # After that, so that whoever is killed in between does it again. One that is on stays on.
+        if not self.releasing[host].is_alive():
+            reason = service["disabled_reason"].replace(MOVING, MOVED)
+            set_service(self.compute, service, status="disabled", disabled_reason=reason)
+            del self.releasing[host]
 
     def move(self, host, server):
         # Asked again for each: somebody may have switched it on a moment ago.
