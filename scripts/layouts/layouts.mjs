@@ -49,7 +49,7 @@ export const LAYOUTS = [
     name: 'pacemaker-all',
     title: 'Pacemaker on three controllers, instances that run again elsewhere',
     spec: 'examples/pacemaker-all.yaml',
-    drills: ['compute-lost', 'controller-off'],
+    drills: ['compute-lost', 'vip-holder-off'],
   },
   {
     name: 'three-servers',
