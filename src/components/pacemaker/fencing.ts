@@ -11,6 +11,7 @@ import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import { file } from '../../resources/file.ts';
 import { pairs } from '../../resources/pacemaker.ts';
+import { staying } from './staying.ts';
 
 const PASSWORDS = '/etc/hastack/fencing';
 /** Seconds between two log-ins that only ask whether the board still answers. Some boards are slow, and keep a log. */
@@ -84,6 +85,7 @@ export function fenceDevices(ctx: ClusterContext): FenceDevices {
 function fenceDevice(fenced: Fenced): Markup {
   const id = `fence-${fenced.host.name}`;
   return markup('primitive', { id, class: 'stonith', type: agentOf(fenced.bmc) }, [
+    staying(id),
     markup('instance_attributes', { id: `${id}-board` }, pairs(`${id}-board`, parameters(fenced))),
     markup('operations', {}, [
       markup('op', { id: `${id}-monitor`, name: 'monitor', interval: `${ASK_EVERY}s`, timeout: '60s' }),

@@ -10,6 +10,7 @@ import { hostsWithRole } from '../../model/cluster.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { pairs } from '../../resources/pacemaker.ts';
+import { staying } from './staying.ts';
 
 export const AUTHKEY = 'pacemaker/authkey';
 export const REMOTE_KEY = '/etc/pacemaker/authkey';
@@ -32,6 +33,7 @@ export function remoteNodes(ctx: ClusterContext, fenced: ReadonlySet<string>): r
     .filter(({ name }) => fenced.has(name))
     .map(({ name }) =>
       markup('primitive', { id: name, class: 'ocf', provider: 'pacemaker', type: 'remote' }, [
+        staying(name),
         markup(
           'instance_attributes',
           { id: `${name}-connection` },
