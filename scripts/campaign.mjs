@@ -6,6 +6,7 @@
 // which Galera gives a member up, cut off and shut down: 24 runs for three hosts, in campaigns/NAME-orders.jsonl.
 // Those of another spec are in campaigns/SPEC/. `--together 5` makes five runs with one command, and so with the same instances;
 // `--tolerant` judges as a rehearsal does, for twins of a whole cloud, which always hold the machine up.
+// `--take REPORT.json` drills nothing: it adds the drills of a report, which may be different ones with the same instances.
 // Runs `./hastack drill SPEC NAME --lab --strict --json --yes`; HASTACK names another program (tests use that).
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
@@ -30,17 +31,20 @@ function main() {
       together: { type: 'string', default: '1' },
       tolerant: { type: 'boolean', default: false },
       orders: { type: 'boolean', default: false },
+      take: { type: 'string' },
     },
   });
-  const [name] = positionals;
+  if (values.take === undefined) repeat(values, positionals[0]);
+  else take(values, JSON.parse(readFileSync(values.take, 'utf8')));
+}
+
+function repeat(values, name) {
   const cases = values.orders ? ordersOf(values.spec).map((order) => `${name}:${order}`) : [];
   const runs = values.orders ? cases.length : Number(values.runs);
   const together = values.orders ? 1 : Number(values.together);
   if (name === undefined || ![runs, together].every((each) => Number.isInteger(each) && each > 0))
     fail('usage: npm run campaign NAME -- [--runs 20 | --orders] [--together 1] [--tolerant] [--spec FILE] [--resume]');
-  const directory = join(values.directory, values.spec === USUAL_SPEC ? '' : basename(values.spec, '.yaml'));
-  mkdirSync(directory, { recursive: true });
-  const file = join(directory, `${name.replaceAll(':', '-')}${values.orders ? '-orders' : ''}.jsonl`);
+  const file = fileOf(values, name);
   if (existsSync(file) && !values.resume) fail(`${file} exists; --resume goes on with it, or move it away`);
   const lines = readLines(file);
   while (counted(lines).length < runs && lines.length < runs * ATTEMPTS_PER_RUN) {
@@ -62,6 +66,25 @@ function main() {
   console.log(summary(name, lines));
   const passed = counted(lines).length >= runs && counted(lines).every((line) => line.verdict === 'pass');
   process.exitCode = passed ? 0 : 1;
+}
+
+/** All of its drills, whatever became of them; none twice. */
+function take(values, report) {
+  for (const drill of report.drills) {
+    const file = fileOf(values, drill.name);
+    const lines = readLines(file);
+    if (lines.some(({ startedAt }) => startedAt === drill.startedAt)) continue;
+    const line = { campaign: drill.name, run: lines.length + 1, ...resultOf(report, drill) };
+    appendFileSync(file, `${JSON.stringify(line)}\n`);
+  }
+  for (const name of new Set(report.drills.map((drill) => drill.name)))
+    console.log(summary(name, readLines(fileOf(values, name))));
+}
+
+function fileOf({ directory, spec, orders }, name) {
+  const folder = join(directory, spec === USUAL_SPEC ? '' : basename(spec, '.yaml'));
+  mkdirSync(folder, { recursive: true });
+  return join(folder, `${name.replaceAll(':', '-')}${orders ? '-orders' : ''}.jsonl`);
 }
 
 /** Seconds; Galera gives a silent member up after 2 (evs.suspect_timeout). */
@@ -107,15 +130,16 @@ function drilled({ spec, tolerant }, names) {
     if (error !== undefined) throw error;
     const document = JSON.parse(stdout.trim().split('\n').at(-1) ?? '');
     if (document.error !== undefined) return [{ startedAt, discarded: document.error.message }];
-    const { runId, command, versions } = document;
-    return document.drills.map((drill) => {
-      const result = { startedAt: drill.startedAt, runId, command, versions, ...outcomeOf(drill) };
-      const unmeasured = drill.verdict === 'inconclusive' || drill.verdict === 'refused';
-      return unmeasured ? { ...result, discarded: `${drill.verdict}: ${drill.reason}` } : result;
-    });
+    return document.drills.map((drill) => resultOf(document, drill));
   } catch (cause) {
     return [{ startedAt, discarded: `no result (exit ${status}): ${cause.message}` }];
   }
+}
+
+function resultOf({ runId, command, versions }, drill) {
+  const result = { startedAt: drill.startedAt, runId, command, versions, ...outcomeOf(drill) };
+  const unmeasured = drill.verdict === 'inconclusive' || drill.verdict === 'refused';
+  return unmeasured ? { ...result, discarded: `${drill.verdict}: ${drill.reason}` } : result;
 }
 
 function summary(name, lines) {

@@ -204,6 +204,18 @@ describe('runDrills', () => {
     expect(scripts).toEqual([]);
   });
 
+  it('has told of the drills that were over when it is aborted', { timeout: 60_000 }, async () => {
+    const abort = new AbortController();
+    const { run } = runOf([{ ...keystoneFrozen, services: ['missing'] }, keystoneFrozen], { signal: abort.signal });
+    const told: number[] = [];
+    const running = runDrills(run, ({ drills }) => {
+      told.push(drills.length);
+      abort.abort(new Error('interrupted'));
+    });
+    await expect(running).rejects.toMatchObject({ code: 'interrupted' });
+    expect(told).toEqual([1]);
+  });
+
   it('heals when it is aborted during the fault', { timeout: 60_000 }, async () => {
     const abort = new AbortController();
     const { run } = runOf([quick(keystoneFrozen, { holdSeconds: 20, holdAtMostSeconds: 30 })], {

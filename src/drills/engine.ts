@@ -15,23 +15,12 @@ import type { DrillRun } from './run-types.ts';
 
 const MAX_ATTEMPTS = 3;
 
-export async function runDrills(run: DrillRun): Promise<DrillReport> {
+/** `soFar` is told after each drill. */
+export async function runDrills(run: DrillRun, soFar?: (report: DrillReport) => void): Promise<DrillReport> {
   const startedAt = new Date(run.clock.now()).toISOString();
   const hosts = drillHosts(run.transport);
   const results: DrillResult[] = [];
-  try {
-    const all = async (): Promise<void> => {
-      for (const [index, drill] of run.drills.entries()) {
-        const each = { run, hosts, drill: withFencing(drill, run.cluster), ledgerRun: `${run.runId}-${index + 1}` };
-        // oxlint-disable-next-line no-await-in-loop
-        results.push(await runDrill(each));
-      }
-    };
-    await withLedger(run, hosts, () => withQueue(run, hosts, all));
-  } finally {
-    await hosts.close();
-  }
-  return {
+  const report = (): DrillReport => ({
     runId: run.runId,
     cluster: run.cluster.name,
     startedAt,
@@ -40,8 +29,22 @@ export async function runDrills(run: DrillRun): Promise<DrillReport> {
     twinProfile: run.cluster.twinProfile,
     tolerance: run.tolerance,
     command: run.command,
-    drills: results,
-  };
+    drills: [...results],
+  });
+  try {
+    const all = async (): Promise<void> => {
+      for (const [index, drill] of run.drills.entries()) {
+        const each = { run, hosts, drill: withFencing(drill, run.cluster), ledgerRun: `${run.runId}-${index + 1}` };
+        // oxlint-disable-next-line no-await-in-loop
+        results.push(await runDrill(each));
+        soFar?.(report());
+      }
+    };
+    await withLedger(run, hosts, () => withQueue(run, hosts, all));
+  } finally {
+    await hosts.close();
+  }
+  return report();
 }
 
 /** True when every drill passed. */

@@ -123,7 +123,9 @@ async function healAndWait({ run, drill, fault, mark }: Acting) {
   const healedMs = clock.monotonic();
   let health: HealthState = { healthy: false, problems: [] };
   const deadlineMs = drill.healWithinSeconds * 1000;
-  const healthy = await until({ clock, periodMs: 1000, deadlineMs, signal }, async () => {
+  // The checks of a whole cloud take the processor from a host that starts.
+  const periodMs = 'nova' in run.cluster.services ? 5000 : 1000;
+  const healthy = await until({ clock, periodMs, deadlineMs, signal }, async () => {
     health = await run.health(signal);
     return health.healthy;
   });

@@ -1,5 +1,6 @@
 // `hastack drill`: steady state → probes → fault → hold → heal → verdict, for each drill; then the report.
-// Reports go to `<state>/reports/<run>.{json,html}`; an interrupted drill heals first.
+// Reports go to `<state>/reports/<run>.{json,html}`, after each drill: a run that is killed keeps those that were made.
+// An interrupted drill heals first.
 import { allPassed, runDrills } from '../drills/engine.ts';
 import { historyEntries, withHistory, type HistoryEntry } from '../drills/history.ts';
 import { htmlReport } from '../drills/report/html.ts';
@@ -33,9 +34,7 @@ export async function drillFlow(input: RunInput, options: DrillOptions): Promise
     const history = readDrillHistory(run.state) as readonly HistoryEntry[];
     const report = withHistory(measured, history, specHash);
     appendDrillHistory(run.state, historyEntries(report, specHash));
-    const file = reportPath(run.state, run.id, 'html');
-    writePrivate(reportPath(run.state, run.id, 'json'), `${JSON.stringify(report, null, 2)}\n`);
-    writePrivate(file, htmlReport(report));
+    const file = writeReport(run, report);
     const ok = allPassed(report);
     if (ok) await markDone(run, ['drill']);
     const seconds = (run.engine.clock.monotonic() - run.started) / 1000;
@@ -80,8 +79,16 @@ async function instanceIfAny(
 async function measureWith(run: Run, options: DrillOptions, instance?: ProbedInstance): Promise<DrillReport> {
   const { drill, close } = await drillRun(run, options, instance);
   try {
-    return await runDrills(drill);
+    return await runDrills(drill, (report) => void writeReport(run, report));
   } finally {
     await close();
   }
+}
+
+/** Returns the page. */
+function writeReport({ state, id }: Run, report: DrillReport): string {
+  const page = reportPath(state, id, 'html');
+  writePrivate(reportPath(state, id, 'json'), `${JSON.stringify(report, null, 2)}\n`);
+  writePrivate(page, htmlReport(report));
+  return page;
 }

@@ -32,6 +32,8 @@ function drill({ verdict, reason, seconds }: { verdict: string; reason: string; 
     runId: 'r',
     drills: [
       {
+        name: 'vip',
+        startedAt: `at ${seconds}`,
         verdict,
         reason,
         probes,
@@ -76,6 +78,16 @@ describe('campaign', () => {
     const { code, out } = await campaign('--runs', '2', '--resume');
     expect(out).toContain('n 2, median 0.650 s, worst 0.800 s');
     expect(code).toBe(0);
+  });
+
+  it('takes the drills of a report, also failed ones, and none twice', async () => {
+    answer([0.5]);
+    await campaign('--runs', '1');
+    writeFileSync(join(root, 'report.json'), drill({ verdict: 'fail', reason: 'slow', seconds: 3 }));
+    await campaign('--take', 'report.json');
+    const { out } = await campaign('--take', 'report.json');
+    expect(out).toContain('vip: 2 runs');
+    expect(out).toContain('run 2: fail: slow');
   });
 
   it('fails when a run fails, and gives up when nothing can be measured', async () => {
