@@ -40,7 +40,10 @@ export function checkUnit(address: string, port: number): ConfigTree {
 
 /** systemd forgets why a unit did not start unless another one names it. Under Pacemaker no target does. */
 export const REJOIN_SERVICE: ConfigTree = {
-  Unit: { Description: 'Start MariaDB once a peer is in a primary component, or all are back', After: 'mariadb.service' },
+  Unit: {
+    Description: 'Start MariaDB once a peer is in a primary component, or all are back',
+    After: 'mariadb.service',
+  },
   Service: { Type: 'oneshot', ExecStart: '/usr/local/lib/hastack/galera-rejoin' },
 };
 

@@ -1,4 +1,7 @@
 <primitive id="fence-ctl1" class="stonith" type="fence_redfish">
+  <meta_attributes id="fence-ctl1-meta">
+    <nvpair id="fence-ctl1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="fence-ctl1-board">
     <nvpair id="fence-ctl1-board-ip" name="ip" value="10.10.9.11"/>
     <nvpair id="fence-ctl1-board-ipport" name="ipport" value="443"/>
@@ -12,6 +15,9 @@
   </operations>
 </primitive>
 <primitive id="fence-ctl2" class="stonith" type="fence_redfish">
+  <meta_attributes id="fence-ctl2-meta">
+    <nvpair id="fence-ctl2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="fence-ctl2-board">
     <nvpair id="fence-ctl2-board-ip" name="ip" value="10.10.9.12"/>
     <nvpair id="fence-ctl2-board-ipport" name="ipport" value="443"/>
@@ -25,6 +31,9 @@
   </operations>
 </primitive>
 <primitive id="fence-ctl3" class="stonith" type="fence_redfish">
+  <meta_attributes id="fence-ctl3-meta">
+    <nvpair id="fence-ctl3-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="fence-ctl3-board">
     <nvpair id="fence-ctl3-board-ip" name="ip" value="10.10.9.13"/>
     <nvpair id="fence-ctl3-board-ipport" name="ipport" value="443"/>
@@ -38,6 +47,9 @@
   </operations>
 </primitive>
 <primitive id="fence-cmp1" class="stonith" type="fence_redfish">
+  <meta_attributes id="fence-cmp1-meta">
+    <nvpair id="fence-cmp1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="fence-cmp1-board">
     <nvpair id="fence-cmp1-board-ip" name="ip" value="10.10.9.31"/>
     <nvpair id="fence-cmp1-board-ipport" name="ipport" value="443"/>
@@ -52,6 +64,9 @@
   </operations>
 </primitive>
 <primitive id="fence-cmp2" class="stonith" type="fence_redfish">
+  <meta_attributes id="fence-cmp2-meta">
+    <nvpair id="fence-cmp2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="fence-cmp2-board">
     <nvpair id="fence-cmp2-board-ip" name="ip" value="10.10.9.32"/>
     <nvpair id="fence-cmp2-board-ipport" name="ipport" value="443"/>
@@ -66,6 +81,9 @@
   </operations>
 </primitive>
 <primitive id="cmp1" class="ocf" provider="pacemaker" type="remote">
+  <meta_attributes id="cmp1-meta">
+    <nvpair id="cmp1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="cmp1-connection">
     <nvpair id="cmp1-connection-server" name="server" value="10.10.10.31"/>
     <nvpair id="cmp1-connection-reconnect_interval" name="reconnect_interval" value="15s"/>
@@ -76,6 +94,9 @@
   </operations>
 </primitive>
 <primitive id="cmp2" class="ocf" provider="pacemaker" type="remote">
+  <meta_attributes id="cmp2-meta">
+    <nvpair id="cmp2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="cmp2-connection">
     <nvpair id="cmp2-connection-server" name="server" value="10.10.10.32"/>
     <nvpair id="cmp2-connection-reconnect_interval" name="reconnect_interval" value="15s"/>

@@ -1,4 +1,7 @@
 <primitive id="fence-srv1" class="stonith" type="fence_redfish">
+  <meta_attributes id="fence-srv1-meta">
+    <nvpair id="fence-srv1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="fence-srv1-board">
     <nvpair id="fence-srv1-board-ip" name="ip" value="10.10.9.11"/>
     <nvpair id="fence-srv1-board-ipport" name="ipport" value="443"/>
@@ -12,6 +15,9 @@
   </operations>
 </primitive>
 <primitive id="fence-srv2" class="stonith" type="fence_redfish">
+  <meta_attributes id="fence-srv2-meta">
+    <nvpair id="fence-srv2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+  </meta_attributes>
   <instance_attributes id="fence-srv2-board">
     <nvpair id="fence-srv2-board-ip" name="ip" value="10.10.9.12"/>
     <nvpair id="fence-srv2-board-ipport" name="ipport" value="443"/>
