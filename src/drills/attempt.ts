@@ -273,6 +273,7 @@ function placementQuestion({ run, hosts }: AttemptContext): PlacementQuestion {
         : { ...run.probes.targets.database, connectDeadlineMs: 5000, clock },
     ovn: run.ovn,
     instance: run.instance,
+    moveInstance: run.moveInstance,
     clock,
     signal,
   };

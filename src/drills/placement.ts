@@ -27,6 +27,7 @@ export interface PlacementQuestion {
   readonly brokers: readonly string[];
   readonly ovn?: OvnQuestion | undefined;
   readonly instance?: ((signal?: AbortSignal) => Promise<InstancePlace>) | undefined;
+  readonly moveInstance?: ((host: string) => Promise<void>) | undefined;
   readonly clock: Clock;
   readonly signal?: AbortSignal | undefined;
 }
@@ -45,15 +46,27 @@ async function findPlacement(question: PlacementQuestion): Promise<Placement> {
   return { hosts, members, vipHolder, writer, queueLeader, ovnLeader, instance };
 }
 
-/** Who does what when a drill begins: the virtual address is moved first where one fault would else be two. */
+/**
+ * Who does what when a drill begins. The virtual address is moved first where one fault would else be two, and the probed
+ * instance when the drill is about another kind of host than Nova chose.
+ */
 export async function placementFor(question: PlacementQuestion, drill: Wanted): Promise<Placement> {
   const placement = await findPlacement(question);
-  if (!vipMustMove(drill, placement)) return placement;
-  await moveVip(question, placement.vipHolder);
+  const better = hostForInstance(drill, placement);
+  if (better !== undefined) await question.moveInstance?.(better);
+  else if (vipMustMove(drill, placement)) await moveVip(question, placement.vipHolder);
+  else return placement;
   return findPlacement(question);
 }
 
 type Wanted = Pick<Drill, 'apart' | 'target'>;
+
+/** Undefined: it may stay, or no host would do. */
+export function hostForInstance({ target }: Wanted, placement: Placement): string | undefined {
+  const { instance, members } = placement;
+  if (instance === undefined || target(placement) !== undefined) return undefined;
+  return members('nova-compute').find((host) => target({ ...placement, instance: { ...instance, host } }) === host);
+}
 
 /** Of two controllers, one has nothing to do only where the other does all: there the drill says whether it finds its host. */
 export function vipMustMove({ apart, target }: Wanted, placement: Placement): boolean {

@@ -47,6 +47,8 @@ export interface DrillRun {
   readonly ovn?: OvnQuestion;
   /** Where the instance is that the probes reach at `probes.targets.instance`. */
   readonly instance?: (signal?: AbortSignal) => Promise<InstancePlace>;
+  /** Moves it to that host while it runs. */
+  readonly moveInstance?: (host: string) => Promise<void>;
   /** Asks for a DHCP lease from within that instance; undefined: it got one, else what went wrong. */
   readonly lease?: () => Promise<string | undefined>;
   /** Units of the services, whose journals go into the report. */

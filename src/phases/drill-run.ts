@@ -78,7 +78,7 @@ export async function drillRun(
       command: [...options.program, 'internal-probe'],
       targets: { ...probeTargets(run), ...(instance && { instance: instance.reached }) },
     },
-    ...(instance && { instance: instance.place, lease: instance.lease }),
+    ...(instance && { instance: instance.place, moveInstance: instance.move, lease: instance.lease }),
     ...(members('ovn-central').length > 0 && { ovn: { members: members('ovn-central'), leads: leadsSouthbound() } }),
     faultActions: { ...bmcActions(bmcs), ...drainActions(run, hosts), recover: async (signal) => recover(run, signal) },
     health: health(run, hosts),

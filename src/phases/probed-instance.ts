@@ -11,8 +11,9 @@ import type { Bench } from '../operations/verify/bench.ts';
 import { takeSteps } from '../operations/verify/engine.ts';
 import { VERIFY_STEPS } from '../operations/verify/steps.ts';
 import { COMPUTE_VERSION } from '../operations/verify/steps/instances.ts';
+import { moveLive } from '../operations/verify/steps/migration.ts';
 import { neighboursStep } from '../operations/verify/steps/neighbours.ts';
-import { commandAt, onInstance, outsideStep } from '../operations/verify/steps/reach.ts';
+import { commandAt, instance, onInstance, outsideStep } from '../operations/verify/steps/reach.ts';
 import { attachStep, volumeStep } from '../operations/verify/steps/volume.ts';
 import { sh } from '../remote/shell.ts';
 import { trustOf } from './administrator.ts';
@@ -21,6 +22,7 @@ import type { Run } from './run.ts';
 export interface ProbedInstance {
   readonly reached: NonNullable<ProbeTargets['instance']>;
   readonly place: (signal?: AbortSignal) => Promise<InstancePlace>;
+  readonly move: (host: string) => Promise<void>;
   /** Asks for a DHCP lease from within; undefined: it got one, else what went wrong. */
   readonly lease: () => Promise<string | undefined>;
 }
@@ -49,7 +51,9 @@ export async function probedInstance(run: Run, bench: Bench, probes: ReadonlySet
     ...skipped.map(({ name, reason }) => `${name}: ${reason}`),
   ];
   const place = async (end?: AbortSignal): Promise<InstancePlace> => placeOf(bench, end);
-  if (missed.length === 0) return { reached: reachedBy(run, bench), place, lease: async () => leaseOf(run, bench) };
+  const move = async (host: string): Promise<void> => moveTo(run, bench, host);
+  if (missed.length === 0)
+    return { reached: reachedBy(run, bench), place, move, lease: async () => leaseOf(run, bench) };
   throw new HastackError({
     code: 'refused',
     message: `there is no instance to probe: ${missed[0]}`,
@@ -81,6 +85,25 @@ function reachedBy(run: Run, bench: Bench): ProbedInstance['reached'] {
     },
     trust: trustOf(run),
   };
+}
+
+async function moveTo({ engine }: Run, bench: Bench, to: string): Promise<void> {
+  const { emit, signal = new AbortController().signal } = engine;
+  emit({ event: 'note', message: `the probed instance moves to ${to}` });
+  try {
+    const [first, other] = [instance(bench, 0), instance(bench, 1)];
+    // Nova keeps the two apart.
+    if (other.host === to)
+      bench.made.instances = [first, { ...other, host: await moveLive(bench, { id: other.id, from: to }, signal) }];
+    await moveLive(bench, { id: first.id, from: (await placeOf(bench, signal)).host, to }, signal);
+  } catch (cause) {
+    throw new HastackError({
+      code: 'refused',
+      message: `the probed instance did not move to ${to}: ${cause instanceof Error ? cause.message : String(cause)}`,
+      hint: '`hastack verify` shows whether instances move while they run',
+      cause,
+    });
+  }
 }
 
 async function leaseOf({ engine }: Run, bench: Bench): Promise<string | undefined> {
