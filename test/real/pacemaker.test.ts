@@ -2,20 +2,18 @@
 // and healthy, with `engine: pacemaker` and a board for each of at least three controllers. One of them is fenced:
 //   HASTACK_TWINS=examples/pacemaker-all.yaml npx vitest run --project real test/real/pacemaker.test.ts
 // With HASTACK_REPLACE=1 one is also wiped while it cannot be fenced, and replaced, which takes minutes more.
-import { resolve } from 'node:path';
+// With HASTACK_REBOOT=1 every host is rebooted in turn.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { PacemakerOverview } from '../../src/components/pacemaker/overview.ts';
 import { AGENT_PATH } from '../../src/components/pacemaker/unit-agent.ts';
 import type { Status } from '../../src/flows/status.ts';
+import { parseXml, xmlAttribute, xmlElements } from '../../src/formats/xml-read.ts';
 import type { FindingReport } from '../../src/model/finding.ts';
 import type { Plan } from '../../src/model/resource.ts';
 import type { RecoverReport } from '../../src/operations/recover/report.ts';
-import { MINUTES, run, until } from './support/lab-tools.ts';
-
-const TWINS = process.env['HASTACK_TWINS'];
-const SPEC = resolve(TWINS ?? '');
-const HASTACK = resolve(import.meta.dirname, '..', '..', 'hastack');
+import { MINUTES, say, until } from './support/lab-tools.ts';
+import { SPEC, TWINS, hastack, healthy, json, on } from './support/running-twins.ts';
 
 describe.skipIf(TWINS === undefined)('a cluster with Pacemaker', { timeout: 6 * MINUTES }, () => {
   /** The member that decides, and another one. */
@@ -124,6 +122,24 @@ systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-wa
     });
   });
 
+  it.skipIf(process.env['HASTACK_REBOOT'] === undefined)(
+    'starts every service itself after a reboot of all hosts in turn, and fences none of them',
+    { timeout: 45 * MINUTES },
+    async () => {
+      const before = await overview();
+      await hastack('maintenance', '--lab', '--yes', '--reboot', 'all', SPEC);
+      await healthy();
+      const { nodes, fencing } = await overview();
+      expect(fencing.last).toEqual(before.fencing.last);
+      for (const { host, runs } of nodes.filter((node) => node.runs.includes('memcached'))) {
+        const { started, found } = await history(host);
+        say(`${host}: Pacemaker has started ${started.length} services, and found ${found.length} running`);
+        expect(found).toEqual([]);
+        expect(started).toEqual(expect.arrayContaining([...runs]));
+      }
+    },
+  );
+
   it.skipIf(process.env['HASTACK_REPLACE'] === undefined)(
     'replaces a host that could not be fenced',
     { timeout: 30 * MINUTES },
@@ -140,31 +156,19 @@ systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-wa
   );
 });
 
-async function hastack(...words: readonly string[]): Promise<string> {
-  return (await run(HASTACK, words, { maxBuffer: 64 * 1024 * 1024 })).stdout;
-}
-
-/** Exit status 1 is a verdict, and comes with its document. */
-async function json<T>(...words: readonly string[]): Promise<T> {
-  const text = await hastack(...words, '--lab', '--json', SPEC).catch(
-    (error: Error & { readonly code: number; readonly stdout: string }) => {
-      if (error.code === 1) return error.stdout;
-      throw error;
-    },
-  );
-  return JSON.parse(text) as T;
-}
-
-async function on(host: string, script: string): Promise<string> {
-  return hastack('lab', 'shell', '--spec', SPEC, host, '--', 'sh', '-ec', script);
-}
-
 async function overview(): Promise<PacemakerOverview> {
   const { pacemaker } = await json<Status>('status');
   if (pacemaker === undefined) throw new Error('status says nothing of Pacemaker');
   return pacemaker;
 }
 
-async function healthy(): Promise<void> {
-  await until('all is healthy', 240, async () => (await json<Status>('status')).healthy);
+/** Since the host joined. Pacemaker first asks what runs there, and keeps an unexpected "yes" as its last failure. */
+async function history(host: string): Promise<Record<'started' | 'found', readonly string[]>> {
+  const xpath = `//node_state[@uname='${host}']//lrm_resource[@provider='hastack']`;
+  const { elements } = parseXml(await on(host, `cibadmin --query --xpath "${xpath}"`), 'cibadmin').document;
+  const succeeded = (key: RegExp) =>
+    xmlElements(elements, 'lrm_rsc_op')
+      .filter((operation) => xmlAttribute(operation, 'rc-code')?.value === '0')
+      .flatMap((operation) => key.exec(xmlAttribute(operation, 'operation_key')?.value ?? '')?.[1] ?? []);
+  return { started: succeeded(/^(.+)_start_0$/), found: succeeded(/^(.+)_monitor_0$/) };
 }
