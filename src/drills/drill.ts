@@ -103,6 +103,8 @@ export interface Drill {
   readonly afterwards?: (context: FaultContext, host: string) => Promise<string | undefined>;
   /** Notes how things are right before the fault; what it resolves with compares when `afterwards` looks. */
   readonly before?: (context: FaultContext, host: string) => Promise<Look | undefined>;
+  /** What these looks find destroys data, as two writers of one disk do. No busy machine excuses it. */
+  readonly findsHarm?: true;
   /** No request of these may fail, not even for a moment. */
   readonly noFailures?: readonly ProbeName[];
   /** Nobody takes over: the outage ends only with the repair, and counts until then. */

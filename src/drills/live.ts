@@ -84,7 +84,7 @@ export async function live(run: DrillRun, parts: LiveParts): Promise<Story> {
   const backAtEnd = await until({ clock, periodMs: 200, deadlineMs, signal }, () => quiet(2000));
   mark('stopped', 'probes stopped');
   const after = healed.health.healthy ? [await drill.afterwards?.(context, host), await compare?.()] : [];
-  const objections = [objection, ...after].filter((each) => each !== undefined);
+  const objections = [...new Set([objection, ...after])].filter((each) => each !== undefined);
   return { marks, fromMs, healMs, ...failed, ...healed, backAtEnd, objections };
 }
 

@@ -70,6 +70,13 @@ describe('judge', () => {
     ['over the prediction', { probes: [probe({ measuredSeconds: 1.45 })] }, 'fail', /predicted were at most 1.2 s/],
     ['over the prediction, tolerated', { probes: [probe({ measuredSeconds: 1.45 })], tolerance: 3 }, 'pass', /1.45 s/],
     ['nothing predicted', { probes: [probe({ measuredSeconds: 1.45, predicted: null })] }, 'pass', /1.45 s/],
+    [
+      'an instance that ran twice, on a machine that was held up',
+      { drill: { healWithinSeconds: 60, findsHarm: true }, objections: ['ran twice'], controlGapSeconds: 5 },
+      'fail',
+      /^ran twice$/,
+    ],
+    ['another objection there', { objections: ['was fenced'], controlGapSeconds: 5 }, 'inconclusive', /held up/],
     ['control gap', { controlGapSeconds: 0.11 }, 'inconclusive', /held up/],
     [
       'control gap, and every limit kept by an everyday run',

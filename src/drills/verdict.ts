@@ -1,7 +1,7 @@
 // The verdict: pure, from what was measured, what was promised and what was predicted.
 //
 // When the machine that measures was held up, a missed limit proves nothing, and the figures are too high: inconclusive,
-// unless a row was lost. A limit that was kept in spite of that was kept (docs/design/0020); only where figures are
+// unless data was harmed. A limit that was kept in spite of that was kept (docs/design/0020); only where figures are
 // collected (tolerance 1), or no request may fail, is the attempt made again all the same.
 // A drill passes when no acknowledged row is missing, every probe stayed within its limit (the drill's, else the
 // tier's), nothing was worse than predicted, and every health check was green again in time.
@@ -9,7 +9,7 @@ import type { DrillVerdict, ProbeName, ProbeResult } from '../model/drill.ts';
 import type { Drill } from './drill.ts';
 
 export interface Evidence {
-  readonly drill: Pick<Drill, 'noFailures' | 'healWithinSeconds' | 'untilRepaired'>;
+  readonly drill: Pick<Drill, 'noFailures' | 'healWithinSeconds' | 'untilRepaired' | 'findsHarm'>;
   readonly probes: readonly ProbeResult[];
   readonly controlGapSeconds: number;
   readonly controlGapAfterHealSeconds: number;
@@ -48,8 +48,8 @@ export function judgedSeconds(probe: Pick<ProbeResult, 'name' | 'measuredSeconds
 }
 
 export function judge(evidence: Evidence): Judgement {
-  const lost = evidence.probes.reduce((sum, probe) => sum + (probe.lostWrites ?? 0), 0);
-  if (lost > 0) return { verdict: 'fail', reason: `${lost} acknowledged writes are missing` };
+  const harm = harmIn(evidence);
+  if (harm.length > 0) return { verdict: 'fail', reason: harm.join('; ') };
   if (evidence.probeFailure !== undefined) return { verdict: 'inconclusive', reason: evidence.probeFailure };
   const disturbed = evidence.controlGapSeconds > evidence.controlLimitSeconds;
   if (disturbed && (evidence.tolerance <= 1 || (evidence.drill.noFailures ?? []).length > 0)) {
@@ -74,6 +74,11 @@ export function judge(evidence: Evidence): Judgement {
     return heldUp(evidence.controlGapAfterHealSeconds, evidence, failures);
   }
   return { verdict: 'fail', reason: failures.join('; ') };
+}
+
+function harmIn({ probes, drill, objections: found = [] }: Evidence): readonly string[] {
+  const lost = probes.reduce((sum, probe) => sum + (probe.lostWrites ?? 0), 0);
+  return [...(lost > 0 ? [`${lost} acknowledged writes are missing`] : []), ...(drill.findsHarm === true ? found : [])];
 }
 
 function heldUp(gapSeconds: number, evidence: Evidence, missed: readonly string[] = []): Judgement {

@@ -26,6 +26,7 @@ const drill: Drill = {
   duringFault: ranTwice,
   before: volumeLocks,
   afterwards: ranTwice,
+  findsHarm: true,
   // Its instances answer until it is switched off, half a minute later.
   holdSeconds: 90,
   holdAtMostSeconds: 240,

@@ -24,6 +24,7 @@ const drill: Drill = {
   evacuates: true,
   before: volumeLocks,
   afterwards: ranTwice,
+  findsHarm: true,
   holdSeconds: 20,
   holdAtMostSeconds: 240,
   healWithinSeconds: 300,

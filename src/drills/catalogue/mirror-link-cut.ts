@@ -25,6 +25,7 @@ const drill: Drill = {
   },
   limits: () => ({}),
   duringFault: ({ hosts, placement }) => bothWrite(hosts, placement.members('drbd')),
+  findsHarm: true,
   holdSeconds: 30,
   holdAtMostSeconds: 300,
   healWithinSeconds: 300,

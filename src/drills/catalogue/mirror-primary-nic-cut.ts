@@ -22,6 +22,7 @@ const drill: Drill = {
     mayBeFenced({ actions, hosts, clock }, host, cutNic({ hosts, cluster, host }, internalNetwork(cluster))),
   limits: () => ({}),
   duringFault: ({ hosts, placement }) => bothWrite(hosts, placement.members('drbd')),
+  findsHarm: true,
   holdSeconds: 30,
   holdAtMostSeconds: 300,
   healWithinSeconds: 300,

@@ -18,6 +18,7 @@ const drill: Drill = {
   // Its services move first: the database, the broker, and whoever decides for the cluster.
   limits: () => ({ 'instance-ping': { median: 120, worst: 180 } }),
   afterwards: ranTwice,
+  findsHarm: true,
   holdSeconds: 20,
   holdAtMostSeconds: 300,
   healWithinSeconds: 300,
