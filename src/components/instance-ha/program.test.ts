@@ -191,6 +191,28 @@ print(json.dumps(json.load(open(state))["room"]))`;
   expect(output).toMatch(/cannot be told: OSError no answer\n\{\}\n$/);
 });
 
+it('Nova is asked at every look only from the loss of a host until it is back', () => {
+  const script = `
+import json, sys, tempfile
+scope = {"__name__": "program"}
+exec(sys.argv[1], scope)
+asked = []
+def services_of(compute):
+    asked[-1] = True
+    return {"cmp1": {"disabled_reason": reason}}
+scope.update(STATE=tempfile.mkdtemp() + "/state.json", is_deciding=lambda host: True, fenced_remotes=lambda: fenced, online=lambda kind: set(),
+    api=lambda *_, **__: None, services_of=services_of, servers_of_lost=lambda *_: [], say=lambda *_: None)
+keeper = scope["Keeper"]({"host": "ctl1", "boards": {}})
+keeper.handle = lambda *_: []
+calm, lost, returning = (set(), None), ({"cmp1"}, None), (set(), scope["MOVED"])
+for fenced, reason in (calm, calm, lost, returning, returning, calm, calm):
+    asked.append(False)
+    keeper.look()
+print(json.dumps(asked))`;
+  const output = execFileSync('python3', ['-c', script, INSTANCE_HA_PROGRAM]);
+  expect(JSON.parse(output.toString())).toEqual([true, false, true, true, true, true, false]);
+});
+
 it('instances of a host that was found off are started elsewhere at the same look, each once, however often it was lost before', () => {
   const script = `
 import json, sys

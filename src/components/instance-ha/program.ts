@@ -45,7 +45,7 @@ MOVING = "${MOVING}"
 MOVED = "${MOVED}"
 BEFORE = "; disabled before: "
 LOOK_EVERY = 2
-# The cluster reckons its whole state anew to say who is there.
+# The cluster reckons its whole state anew to say who is there. As long as no host is lost or returns, Nova is asked no more often.
 CONNECTED_EVERY = 15
 # Seconds between two looks at the room that is left.
 ROOM_EVERY = 60
@@ -71,9 +71,9 @@ def command(*words, timeout=20):
 
 def is_deciding(host):
     """One host decides for each part of the cluster. Only the part with the majority may act."""
-    if command("crm_node", "--quorum").stdout.strip() != "1":
+    if command("crmadmin", "--quiet", "--dc_lookup").stdout.strip() != host:
         return False
-    return command("crmadmin", "--quiet", "--dc_lookup").stdout.strip() == host
+    return command("crm_node", "--quorum").stdout.strip() == "1"
 
 
 def fenced_remotes():
@@ -174,6 +174,7 @@ class Keeper:
         self.members = {host for host, board in config["boards"].items() if board.get("isMember")}
         self.off_since = {}
         self.connected_known = -CONNECTED_EVERY
+        self.is_calm = False
         self.room = {}
         self.room_known = -ROOM_EVERY
         # By lost host: how often each of its instances was tried, and how many are on their way.
@@ -215,6 +216,9 @@ class Keeper:
         if time.monotonic() - self.connected_known >= CONNECTED_EVERY:
             self.connected_known = time.monotonic()
             self.silence.connected = online("remote")
+        elif self.is_calm and not fenced:
+            return
+        self.is_calm = False
         self.silence.connected = self.silence.connected - fenced
         self.off_since = {host: self.off_since.get(host, time.monotonic()) for host in fenced}
         services = services_of(self.compute)
@@ -237,6 +241,7 @@ class Keeper:
                 self.once("the room that is left cannot be told:", type(error).__name__, str(error))
         closed = {host for host, each in services.items() if (each["disabled_reason"] or "").startswith((MOVING, MOVED))}
         self.report({"lost": lost, "returning": sorted(closed - fenced), "left": left})
+        self.is_calm = not fenced and not closed
 
     def look_for_room(self):
         """Whether the instances of the fullest host would fit on the others, if it died now."""
