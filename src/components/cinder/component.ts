@@ -9,6 +9,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { movingUnit, unit } from '../../resources/unit.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
+import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { runsWithMirror } from '../oslo/mirror.ts';
 import { locks } from '../oslo/sections.ts';
@@ -62,7 +63,7 @@ export default component({
     'cinder-backup',
     'python3-etcd3gw',
     'python3-memcache',
-    'python3-pymysql',
+    ...DATABASE_CLIENT,
     'qemu-utils',
     'tgt',
     'uwsgi-plugin-python3',

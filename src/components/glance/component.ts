@@ -15,6 +15,7 @@ import { movingUnit, unit } from '../../resources/unit.ts';
 import { BUSY } from '../oslo/balancer.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
+import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { isMirrored, mirroredDirectory, mirroredGroup, runsWithMirror, whereItRuns } from '../oslo/mirror.ts';
@@ -64,7 +65,7 @@ export default component({
   roles: ['control'],
   after: ['keystone', 'ceph', 'ceph-client', 'glance-nfs'],
   when: (cluster) => NAME in cluster.services,
-  packages: ['glance-api', 'python3-pymysql', 'python3-memcache', 'python3-rados', 'python3-rbd'],
+  packages: ['glance-api', ...DATABASE_CLIENT, 'python3-memcache', 'python3-rados', 'python3-rbd'],
   units: [`${UNIT}.service`],
   ...account,
   secrets: [...account.secrets, { name: CEPH_SECRET, kind: 'ceph-key' }],

@@ -12,6 +12,7 @@ import { unit } from '../../resources/unit.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { adminAuth } from '../oslo/admin.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
+import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule, workerRule } from '../oslo/failure.ts';
 import { CA_FILE, locks } from '../oslo/sections.ts';
@@ -47,7 +48,7 @@ export default component({
   roles: ['control'],
   after: ['keystone', 'rabbitmq', 'rabbitmq-mirrored'],
   when: (cluster) => NAME in cluster.services,
-  packages: ['heat-api', 'heat-api-cfn', 'heat-engine', 'python3-pymysql', 'python3-memcache', 'uwsgi-plugin-python3'],
+  packages: ['heat-api', 'heat-api-cfn', 'heat-engine', ...DATABASE_CLIENT, 'python3-memcache', 'uwsgi-plugin-python3'],
   units: [...APIS.map((api) => `${api.unit}.service`), `${ENGINE}.service`],
   ...account,
   secrets: [...account.secrets, { name: KEY_SECRET, kind: 'token-32' }, { name: DOMAIN_SECRET, kind: 'password' }],

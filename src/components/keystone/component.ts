@@ -14,6 +14,7 @@ import { unit } from '../../resources/unit.ts';
 import { ADMIN_SECRET } from '../oslo/admin.ts';
 import { apiGroup } from '../oslo/api-group.ts';
 import { fasterChecks, silentServer } from '../oslo/balancer.ts';
+import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { wsgiProgram } from '../oslo/wsgi-program.ts';
 import { keystoneBackup } from './backup.ts';
@@ -60,7 +61,7 @@ export default component({
   roles: ['control'],
   after: ['galera', 'mariadb', 'memcached', 'haproxy', 'keepalived'],
   when: (cluster) => 'keystone' in cluster.services,
-  packages: ['keystone', 'python3-pymysql', 'python3-memcache', 'uwsgi-plugin-python3'],
+  packages: ['keystone', ...DATABASE_CLIENT, 'python3-memcache', 'uwsgi-plugin-python3'],
   units: ['keystone.service'],
   databases: [{ name: 'keystone', user: 'keystone', secret: DATABASE_SECRET, pools: UWSGI.processes }],
   endpoints: [endpoint],

@@ -11,6 +11,7 @@ import { unit } from '../../resources/unit.ts';
 import { BUSY } from '../oslo/balancer.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
+import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { networkServiceHosts, withOvn } from '../oslo/networks.ts';
@@ -84,7 +85,7 @@ export default component({
     API,
     RPC,
     ...DAEMONS.map(({ name }) => name),
-    'python3-pymysql',
+    ...DATABASE_CLIENT,
     'python3-memcache',
     'uwsgi-plugin-python3',
   ],

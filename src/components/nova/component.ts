@@ -10,6 +10,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import type { ApiGroupOptions } from '../oslo/api-group.ts';
+import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { locks } from '../oslo/sections.ts';
 import { uwsgiIni, uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
@@ -45,7 +46,7 @@ export default component({
     'nova-conductor',
     'nova-scheduler',
     'nova-consoleproxy',
-    'python3-pymysql',
+    ...DATABASE_CLIENT,
     'python3-memcache',
     'uwsgi-plugin-python3',
   ],

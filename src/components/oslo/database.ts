@@ -13,6 +13,9 @@ export const MAX_CONNECTIONS = 4096;
 /** For checks, joining members and operators. */
 const RESERVED = 96;
 
+/** Packages. Debian only recommends the compiled parts of SQLAlchemy; without them every row is put together in Python. */
+export const DATABASE_CLIENT = ['python3-pymysql', 'python3-sqlalchemy-ext'];
+
 type Ctx = Pick<ClusterContext, 'cluster' | 'contributions' | 'secret' | 'vipOf'>;
 
 /** `[database]` of a service whose component contributed this database. */

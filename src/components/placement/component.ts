@@ -8,7 +8,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
-import { databaseSection } from '../oslo/database.ts';
+import { DATABASE_CLIENT, databaseSection } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { authtokenSection } from '../oslo/identity.ts';
@@ -53,7 +53,7 @@ export default component({
   roles: ['control'],
   after: ['keystone'],
   when: (cluster) => NAME in cluster.services,
-  packages: ['placement-api', 'python3-pymysql', 'python3-memcache', 'uwsgi-plugin-python3'],
+  packages: ['placement-api', ...DATABASE_CLIENT, 'python3-memcache', 'uwsgi-plugin-python3'],
   units: [`${UNIT}.service`],
   ...account,
   endpoints: [endpoint],
