@@ -16,7 +16,7 @@ import { withRun } from '../phases/run.ts';
 import type { Run, RunInput } from '../phases/run.ts';
 import { lostWithout } from '../phases/simulate.ts';
 import { tendHost } from '../phases/tend-host.ts';
-import type { Tending } from '../phases/tend-host.ts';
+import type { Open, Tending } from '../phases/tend-host.ts';
 import { transportTo } from '../phases/transport.ts';
 import { parseWaiting, WAITING } from '../resources/updates-scripts.ts';
 import type { Waiting } from '../resources/updates-scripts.ts';
@@ -139,11 +139,11 @@ interface All extends Omit<Tending, 'host'> {
   readonly hosts: readonly string[];
 }
 
-async function tendAll(run: Run, open: { connections: Connections }, { hosts, ...tending }: All): Promise<void> {
+async function tendAll(run: Run, open: Open, { hosts, ...tending }: All): Promise<void> {
   for (const [index, host] of hosts.entries()) {
     try {
       // oxlint-disable-next-line no-await-in-loop
-      open.connections = await tendHost(run, open.connections, { ...tending, host });
+      await tendHost(run, open, { ...tending, host });
     } catch (error) {
       if (!(error instanceof HastackError)) throw error;
       throw stopped(error, { host, done: hosts.slice(0, index), left: hosts.slice(index) });

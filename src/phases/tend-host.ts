@@ -35,15 +35,19 @@ export interface Tending {
 const WELL_BEFORE = 60;
 const WELL_AFTER = 900;
 
-/** Resolves with the connections that are open then: that to the host itself may be another one. */
-export async function tendHost(run: Run, connections: Connections, tending: Tending): Promise<Connections> {
+/** What the caller has to close, also after a failure: the connection to a host that was rebooted is another one. */
+export interface Open {
+  connections: Connections;
+}
+
+export async function tendHost(run: Run, open: Open, tending: Tending): Promise<void> {
   const { host, work } = tending;
+  const { connections } = open;
   const locked = await lockWithout(run, connections, host);
   const held = { ...run, engine: { ...run.engine, signal: locked.signal } };
   const step = async (name: string, act: () => Promise<string | void>): Promise<void> =>
     stepOf(held, host, { name, act });
   const silence = new HostSilence(held, host);
-  let now = connections;
   // What `leave` began ends with `return`.
   let isSilenced = work === 'return';
   try {
@@ -61,11 +65,11 @@ export async function tendHost(run: Run, connections: Connections, tending: Tend
       await silence.leave(connections.sessions);
       isSilenced = false;
       await tellManager(held, connections, { host, that: 'hostLeaves' });
-      return connections;
+      return;
     }
     if (work === 'update') await step('updates', async () => update(held, connections, host));
     if (work !== 'return') await step('reboot', async () => rebootNow(held, locked, host));
-    now = await reachedAgain(held, connections, host);
+    const now = await reachedAgain(held, open, host);
     await tellManager(held, now, { host, that: 'hostReturns' });
     await step('all is well', async () => {
       await awaitHealthy(held, now.sessions, WELL_AFTER);
@@ -74,10 +78,9 @@ export async function tendHost(run: Run, connections: Connections, tending: Tend
       await rejoinGroups(groupWork(held, now), host);
       return useAgain(held, now.sessions, tending);
     });
-    return now;
   } finally {
     // A host that does not come back is told of.
-    if (isSilenced) await silence.end(now.sessions);
+    if (isSilenced) await silence.end(open.connections.sessions);
     await locked.release();
   }
 }
@@ -220,8 +223,7 @@ async function rebootNow({ engine }: Run, { alone, release, signal }: Locked, ho
 }
 
 /** The host may still be starting when it is given back. */
-async function reachedAgain({ engine }: Run, before: Connections, host: string): Promise<Connections> {
-  let connections = before;
+async function reachedAgain({ engine }: Run, open: Open, host: string): Promise<Connections> {
   return waitUntil({
     clock: engine.clock,
     deadlineMs: WELL_AFTER * 1000,
@@ -231,9 +233,9 @@ async function reachedAgain({ engine }: Run, before: Connections, host: string):
     hint: `switch it on, for example with \`hastack host power on ${host}\`, then run the same command again`,
     ...(engine.signal && { signal: engine.signal }),
     probe: async () => {
-      connections = await reachAgain(engine, connections);
-      const away = connections.unreachable.get(host);
-      return away === undefined ? ready(connections) : notYet(away.message);
+      open.connections = await reachAgain(engine, open.connections);
+      const away = open.connections.unreachable.get(host);
+      return away === undefined ? ready(open.connections) : notYet(away.message);
     },
   });
 }

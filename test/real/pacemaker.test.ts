@@ -2,7 +2,7 @@
 // and healthy, with `engine: pacemaker` and a board for each of at least three controllers. One of them is fenced:
 //   HASTACK_TWINS=examples/pacemaker-all.yaml npx vitest run --project real test/real/pacemaker.test.ts
 // With HASTACK_REPLACE=1 one is also wiped while it cannot be fenced, and replaced, which takes minutes more.
-// With HASTACK_REBOOT=1 every host is rebooted in turn.
+// HASTACK_REBOOT=all reboots every host in turn; with names only those, when the control hosts were rebooted before.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { PacemakerOverview } from '../../src/components/pacemaker/overview.ts';
@@ -14,6 +14,8 @@ import type { Plan } from '../../src/model/resource.ts';
 import type { RecoverReport } from '../../src/operations/recover/report.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
 import { SPEC, TWINS, hastack, healthy, json, on } from './support/running-twins.ts';
+
+const REBOOT = process.env['HASTACK_REBOOT'];
 
 describe.skipIf(TWINS === undefined)('a cluster with Pacemaker', { timeout: 6 * MINUTES }, () => {
   /** The member that decides, and another one. */
@@ -105,6 +107,19 @@ systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-wa
     expect(fencing.last).toEqual(last);
   });
 
+  it('leaves a compute host off that was shut down, and watches it again when it is back', async ({ skip }) => {
+    const before = await overview();
+    const { host } = before.nodes.findLast(({ runs }) => runs.length === 0) ?? skip('there is no compute host');
+    await on(host, 'systemd-run --quiet --on-active=1 systemctl poweroff');
+    // Nothing is to happen: the cluster looks for it after a minute, and gives up 15 s later.
+    await sleep(95_000);
+    const { nodes, fencing } = await overview();
+    await hastack('lab', 'power', 'on', '--spec', SPEC, host);
+    await healthy();
+    expect(nodes).toContainEqual({ host, state: 'offline', runs: [] });
+    expect(fencing.last).toEqual(before.fencing.last);
+  });
+
   it('asks for the word of the operator while a host cannot be fenced, and says why it was when it could', async () => {
     await disableFencing();
     await hastack('lab', 'power', 'off', '--spec', SPEC, goes);
@@ -122,12 +137,12 @@ systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-wa
     });
   });
 
-  it.skipIf(process.env['HASTACK_REBOOT'] === undefined)(
+  it.skipIf(REBOOT === undefined)(
     'starts every service itself after a reboot of all hosts in turn, and fences none of them',
     { timeout: 45 * MINUTES },
     async () => {
       const before = await overview();
-      await hastack('maintenance', '--lab', '--yes', '--reboot', 'all', SPEC);
+      await hastack('maintenance', '--lab', '--yes', '--reboot', REBOOT ?? '', SPEC);
       await healthy();
       const { nodes, fencing } = await overview();
       expect(fencing.last).toEqual(before.fencing.last);

@@ -12,7 +12,7 @@ export const HAS_LEFT = '/run/hastack-left-pacemaker';
 
 /** TimeoutStopSec of Pacemaker's units: a member stops all that it runs first. */
 const STOP_SECONDS = 1800;
-/** The cluster tries every 15 s, unless it is busy with something else. */
+/** The cluster tries after a minute, then every 15 s, unless it is busy with something else. */
 const CONNECT_SECONDS = 180;
 
 export function daemonOn(ctx: ClusterContext, host: string): 'pacemaker' | 'pacemaker_remote' {

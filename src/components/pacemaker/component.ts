@@ -127,6 +127,8 @@ function properties(ctx: ClusterContext): Readonly<Record<string, string>> {
     // One that has not been seen since the power came back is on its way as a rule.
     'startup-fencing': 'false',
     'start-failure-is-fatal': 'false',
+    // A compute host that has taken its leave, as at a reboot, is not looked for before that; the default is a quarter of an hour.
+    ...(ctx.members('pacemaker-remote').length > 0 ? { 'cluster-recheck-interval': '60s' } : {}),
     // Busy members would do one thing at a time, and fencing would wait in line. What they do for us costs little.
     'load-threshold': '1000%',
     // Two that have lost each other, and nobody to say who goes on: the one with the mirror is the last to be switched off.
