@@ -34,7 +34,7 @@ beforeEach(() => {
 afterEach(() => rmSync(stateRoot, { recursive: true }));
 
 /** They are well but for those in `ill`, and in use but for those in `out`. */
-function wellHosts(ill = new Set<string>(), out = new Set<string>()) {
+function wellHosts(ill = new Set<string>(), out = new Set<string>(), onReboot = (_host: string): void => undefined) {
   const clock = fakeClock();
   const boots = new Map<string, number>();
   const did: string[] = [];
@@ -49,6 +49,7 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>()) {
       if (text.includes('systemctl start pacemaker')) did.push(`${host} returns`);
       if (text.includes('systemctl reboot')) {
         did.push(`reboot ${host}`);
+        onReboot(host);
         boots.set(host, (boots.get(host) ?? 0) + 1);
       } else if (text.includes('random/boot_id')) return said(String(boots.get(host) ?? 0));
       else if (text.includes('/api/v2/silence')) {
@@ -105,6 +106,18 @@ describe('hosts that are rebooted in turn', () => {
     const { error } = await tend(world, { work: 'reboot', hosts: ['ctl1'] });
     expect(error?.message).toMatch(/gave up waiting for all health checks.*ctl3/);
     expect(world.did).toEqual([]);
+  });
+
+  it('leave no connection open when one stays ill after its reboot: the command would never end', async () => {
+    const ill = new Set<string>();
+    const world = wellHosts(ill, new Set(), (host) => {
+      ill.add(host);
+      world.input.transport.cut(host);
+      world.input.transport.restore(host);
+    });
+    const { error } = await tend(world, { work: 'reboot', hosts: ['ctl1'] });
+    expect(error?.message).toMatch(/gave up waiting for all health checks.*ctl1/);
+    expect(world.input.transport.connected()).toEqual([]);
   });
 
   it('stay when another one may be switched off at any moment', async () => {

@@ -37,6 +37,11 @@ export class FakeTransport implements Transport {
     for (const host of this.handlers.keys()) this.cut(host);
   }
 
+  /** Those with a session that nobody has closed. */
+  connected(): readonly string[] {
+    return [...this.open].flatMap(([host, sessions]) => (sessions.size > 0 ? [host] : []));
+  }
+
   restore(host: string): void {
     this.down.delete(host);
   }
