@@ -110,9 +110,9 @@ systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-wa
   it('leaves a compute host off that was shut down, and watches it again when it is back', async ({ skip }) => {
     const before = await overview();
     const { host } = before.nodes.findLast(({ runs }) => runs.length === 0) ?? skip('there is no compute host');
-    await on(host, 'systemd-run --quiet --on-active=1 systemctl poweroff');
-    // Nothing is to happen: the cluster looks for it after a minute, and gives up 15 s later.
-    await sleep(95_000);
+    await on(host, 'systemd-run --quiet --on-active=1 --timer-property=AccuracySec=1 systemctl poweroff');
+    // Nothing is to happen: the cluster tries to reach it after a minute, and again and again.
+    await sleep(120_000);
     const { nodes, fencing } = await overview();
     await hastack('lab', 'power', 'on', '--spec', SPEC, host);
     await healthy();
@@ -150,7 +150,8 @@ systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-wa
         const { started, found } = await history(host);
         say(`${host}: Pacemaker has started ${started.length} services, and found ${found.length} running`);
         expect(found).toEqual([]);
-        expect(started).toEqual(expect.arrayContaining([...runs]));
+        const others = new Set(nodes.flatMap((node) => [node.host, `fence-${node.host}`]));
+        expect(started.toSorted()).toEqual(runs.filter((id) => !others.has(id)).toSorted());
       }
     },
   );

@@ -8,7 +8,11 @@ FENCING_SEEN = "hastack-fencing-seen"
 
 
 def members_away(names):
-    return names - online("member") if names else set()
+    if not names:
+        return set()
+    found = command("crm_mon", "--one-shot", "--include=none,nodes", "--output-as=xml")
+    found.check_returncode()
+    return names - {each.get("name") for each in ElementTree.fromstring(found.stdout).iter("node") if each.get("online") == "true"}
 
 
 def last_fencing(host):

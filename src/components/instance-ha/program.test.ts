@@ -184,7 +184,7 @@ class Placement:
 class Compute:
     def json(self): return {"services": [], "hypervisors": [{"id": "1", "state": "up", "status": "enabled", "service": {"host": "cmp1"}}]}
     def get(self, path): return self
-scope.update(STATE=state, is_deciding=lambda host: True, fenced_remotes=set, online=lambda kind: set(), api=lambda version=None, service="compute": Placement() if service == "placement" else Compute())
+scope.update(STATE=state, is_deciding=lambda host: True, fenced_remotes=set, connected_remotes=set, api=lambda version=None, service="compute": Placement() if service == "placement" else Compute())
 scope["Keeper"]({"host": "ctl1", "atOnce": 5, "boards": {}}).look()
 print(json.dumps(json.load(open(state))["room"]))`;
   const output = execFileSync('python3', ['-c', script, INSTANCE_HA_PROGRAM]).toString();
@@ -200,7 +200,7 @@ asked = []
 def services_of(compute):
     asked[-1] = True
     return {"cmp1": {"disabled_reason": reason}}
-scope.update(STATE=tempfile.mkdtemp() + "/state.json", is_deciding=lambda host: True, fenced_remotes=lambda: fenced, online=lambda kind: set(),
+scope.update(STATE=tempfile.mkdtemp() + "/state.json", is_deciding=lambda host: True, fenced_remotes=lambda: fenced, connected_remotes=set,
     api=lambda *_, **__: None, services_of=services_of, servers_of_lost=lambda *_: [], say=lambda *_: None)
 keeper = scope["Keeper"]({"host": "ctl1", "boards": {}})
 keeper.handle = lambda *_: []

@@ -45,7 +45,7 @@ MOVING = "${MOVING}"
 MOVED = "${MOVED}"
 BEFORE = "; disabled before: "
 LOOK_EVERY = 2
-# The cluster reckons its whole state anew to say who is there. As long as no host is lost or returns, Nova is asked no more often.
+# Seconds between two questions who is there. As long as no host is lost or returns, Nova is asked no more often.
 CONNECTED_EVERY = 15
 # Seconds between two looks at the room that is left.
 ROOM_EVERY = 60
@@ -76,22 +76,27 @@ def is_deciding(host):
     return command("crm_node", "--quorum").stdout.strip() == "1"
 
 
-def fenced_remotes():
-    found = command("cibadmin", "--query", "--no-children", "--xpath", "//node_state[@remote_node='true']")
+def in_cib(tag, xpath, *options):
+    found = command("cibadmin", "--query", *options, "--xpath", xpath)
     if found.returncode == NO_MATCH:
-        return set()
+        return []
     # Silence must not read as "none is off": a host that is being emptied would be let go.
     found.check_returncode()
-    states = ElementTree.fromstring(found.stdout).iter("node_state")
+    return ElementTree.fromstring(found.stdout).iter(tag)
+
+
+def fenced_remotes():
+    states = in_cib("node_state", "//node_state[@remote_node='true']", "--no-children")
     return {each.get("uname") for each in states if int(each.get("node_fenced", "0")) > 0}
 
 
-def online(kind):
-    """Those that the cluster has a connection to; kind: remote or member. The states above do not tell it of remote ones."""
-    found = command("crm_mon", "--one-shot", "--include=none,nodes", "--output-as=xml")
-    found.check_returncode()
-    nodes = ElementTree.fromstring(found.stdout).iter("node")
-    return {each.get("name") for each in nodes if each.get("type") == kind and each.get("online") == "true"}
+def connected_remotes():
+    """The last that a member did with the connection was to watch it. The states above do not tell it, and crm_mon calls a host
+    online as long as the cluster tries to reach it: also one that was switched off to work on it.
+    """
+    connections = in_cib("lrm_resource", "//lrm_resource[@type='remote'][lrm_rsc_op]")
+    last = [(each.get("id"), max(each, key=lambda done: int(done.get("call-id")))) for each in connections]
+    return {host for host, done in last if done.get("interval") != "0" and done.get("rc-code") == "0"}
 
 
 def power_on(host):
@@ -215,7 +220,7 @@ class Keeper:
         fenced = self.fenced()
         if time.monotonic() - self.connected_known >= CONNECTED_EVERY:
             self.connected_known = time.monotonic()
-            self.silence.connected = online("remote")
+            self.silence.connected = connected_remotes()
         elif self.is_calm and not fenced:
             return
         self.is_calm = False

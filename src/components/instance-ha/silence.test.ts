@@ -53,7 +53,7 @@ ran = []
 def command(*words, timeout=20):
     ran.append(words[0])
     return type("done", (), {"returncode": 0, "stdout": "${maintained}\\n", "stderr": ""})
-scope.update(command=command, say=lambda *words: None, WRITTEN_DOWN=0, online=lambda kind: {"${connected}"})
+scope.update(command=command, say=lambda *words: None, WRITTEN_DOWN=0, connected_remotes=lambda: {"${connected}"})
 scope["fence_if_off"]("cmp1", {"agent": sys.executable, "input": ${JSON.stringify(board)}})
 print(json.dumps("stonith_admin" in ran))`);
   /** As a fence agent answers `action=status`. */
@@ -74,16 +74,21 @@ print(json.dumps("stonith_admin" in ran))`);
 });
 
 it('knows the compute hosts that are off, and those that the cluster is connected to', () => {
-  // As Pacemaker 3.0 answers: the state of a remote host does not say that it is there.
+  // As Pacemaker 3.0 answers. cmp3 was shut down and is being tried; the try of cmp4 has failed.
   const found = python(`
 state = '<node_state remote_node="true" uname="cmp%d" in_ccm="0" node_fenced="%s"/>'
-node = '<node name="%s" type="%s" online="%s"/>'
-says = {
-    "cibadmin": "<xpath-query>" + state % (1, "1766570000") + state % (2, "0") + state % (3, "0") + "</xpath-query>",
-    "crm_mon": "<pacemaker-result><nodes>" + node % ("cmp1", "remote", "false") + node % ("cmp2", "remote", "true")
-        + node % ("cmp3", "remote", "false") + node % ("ctl1", "member", "true") + "</nodes></pacemaker-result>"}
-scope["command"] = lambda *words: type("done", (), {"returncode": 0, "stdout": says[words[0]], "check_returncode": lambda self: None})()
-print(json.dumps([sorted(scope["fenced_remotes"]()), sorted(scope["online"]("remote"))]))`);
+def connection(host, *operations):
+    each = '<lrm_rsc_op operation="%s" call-id="%d" rc-code="%d" interval="%d"/>'
+    return '<lrm_resource id="%s" type="remote">%s</lrm_resource>' % (host, "".join(each % one for one in operations))
+states = state % (1, "1766570000") + state % (2, "0") + state % (3, "0")
+connections = (connection("cmp2", ("monitor", 1, 7, 0)) + connection("cmp2", ("monitor", 10, 0, 5000), ("start", 9, 0, 0))
+    + connection("cmp3", ("monitor", 4, 0, 5000), ("stop", 5, 0, 0), ("start", -1, 193, 0))
+    + connection("cmp4", ("monitor", 4, 0, 5000), ("start", 6, 1, 0)))
+def command(*words):
+    said = "<xpath-query>%s</xpath-query>" % (connections if "lrm_resource" in words[-1] else states)
+    return type("done", (), {"returncode": 0, "stdout": said, "check_returncode": lambda self: None})()
+scope["command"] = command
+print(json.dumps([sorted(scope["fenced_remotes"]()), sorted(scope["connected_remotes"]())]))`);
   expect(found).toEqual([['cmp1'], ['cmp2']]);
 });
 

@@ -56,7 +56,7 @@ def says_off(board):
 
 def fence_if_off(host, board):
     # The cluster may have let it go meanwhile: it was shut down.
-    if not says_off(board) or host not in online("remote") or is_maintained(host):
+    if not says_off(board) or host not in connected_remotes() or is_maintained(host):
         return
     say(host, "does not answer, and its board says that it is off")
     done = command("stonith_admin", "--fence", host, "--timeout", "60", timeout=90)

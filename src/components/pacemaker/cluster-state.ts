@@ -60,6 +60,7 @@ export function parseClusterState(output: string): ClusterState | undefined {
   const [controller] = xmlElements(elements, 'current_dc');
   const [options] = xmlElements(elements, 'cluster_options');
   if (controller === undefined || options === undefined) return undefined;
+  const resources = xmlElements(elements, 'resource').map(resourceOf);
   return {
     controller: xmlAttribute(controller, 'name')?.value,
     quorate: is(controller, 'with_quorum'),
@@ -67,9 +68,9 @@ export function parseClusterState(output: string): ClusterState | undefined {
     maintenance: is(options, 'maintenance-mode'),
     nodes: xmlElements(xmlElements(elements, 'nodes'), 'node').map((node) => ({
       host: text(node, 'name'),
-      state: nodeState(node),
+      state: nodeState(node, resources),
     })),
-    resources: xmlElements(elements, 'resource').map(resourceOf),
+    resources,
     failures: openFailures(elements),
     fencings: xmlElements(elements, 'fence_event')
       .map(fencingOf)
@@ -91,9 +92,11 @@ export function stateOf({ nodes }: ClusterState, host: string): NodeState | unde
   return nodes.find((node) => node.host === host)?.state;
 }
 
-function nodeState(node: XmlElement): NodeState {
+function nodeState(node: XmlElement, resources: readonly ResourceState[]): NodeState {
   if (is(node, 'unclean')) return 'unclean';
-  if (!is(node, 'online')) return 'offline';
+  // A compute host is called online as long as the cluster tries to reach it. Its connection has its name.
+  const isTried = resources.some(({ id, runs }) => id === text(node, 'name') && !runs);
+  if (!is(node, 'online') || isTried) return 'offline';
   return (['pending', 'maintenance', 'standby'] as const).find((state) => is(node, state)) ?? 'online';
 }
 
