@@ -34,7 +34,7 @@ beforeEach(() => {
 afterEach(() => rmSync(stateRoot, { recursive: true }));
 
 /** They are well but for those in `ill`, and in use but for those in `out`. */
-function wellHosts(ill = new Set<string>(), out = new Set<string>(), onReboot = (_host: string): void => undefined) {
+function wellHosts(ill = new Set<string>(), out = new Set<string>(), whenBack = (_host: string): void => undefined) {
   const clock = fakeClock();
   const boots = new Map<string, number>();
   const did: string[] = [];
@@ -49,10 +49,11 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>(), onReboot = 
       if (text.includes('systemctl start pacemaker')) did.push(`${host} returns`);
       if (text.includes('systemctl reboot')) {
         did.push(`reboot ${host}`);
-        onReboot(host);
         boots.set(host, (boots.get(host) ?? 0) + 1);
-      } else if (text.includes('random/boot_id')) return said(String(boots.get(host) ?? 0));
-      else if (text.includes('/api/v2/silence')) {
+      } else if (text.includes('random/boot_id')) {
+        if (boots.has(host)) whenBack(host);
+        return said(String(boots.get(host) ?? 0));
+      } else if (text.includes('/api/v2/silence')) {
         if (text.includes('DELETE')) did.push('alerts on');
         if (text.includes('--data')) did.push('alerts off');
         return said(`1767225600\n${JSON.stringify(SILENCES)}`);
@@ -111,6 +112,7 @@ describe('hosts that are rebooted in turn', () => {
   it('leave no connection open when one stays ill after its reboot: the command would never end', async () => {
     const ill = new Set<string>();
     const world = wellHosts(ill, new Set(), (host) => {
+      if (ill.has(host)) return;
       ill.add(host);
       world.input.transport.cut(host);
       world.input.transport.restore(host);

@@ -15,8 +15,8 @@ export interface Rebooting {
 
 const BOOT_DEADLINE_MS = 900_000;
 const BOOT_ID = 'cat /proc/sys/kernel/random/boot_id; stat -c %Y /proc/1';
-/** From a unit of its own: the connection this came by is gone before the command could answer. */
-const ORDER = 'systemd-run --quiet --collect --on-active=1 systemctl reboot';
+/** From a unit of its own: the connection this came by is gone before the command could answer. Timers may be a minute late unless told. */
+const ORDER = 'systemd-run --quiet --collect --on-active=1 --timer-property=AccuracySec=100ms systemctl reboot';
 
 export async function reboot({ host, clock, signal, ask }: Rebooting): Promise<void> {
   const before = await ask(BOOT_ID, signal);

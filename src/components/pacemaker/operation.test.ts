@@ -34,6 +34,10 @@ function status(reply: string) {
 }
 
 describe('status', () => {
+  it('does not take a compute host for online while the cluster only tries to reach it', () => {
+    expect(status(WELL.replace('<resource id="cmp2"', '$& pending="Starting"')).red).toEqual(['cmp2: offline']);
+  });
+
   it('tells what the majority sees, and is green after a fencing', () => {
     const found = status(`${WELL}journal cmp1 does not answer, and its board says that it is off\n`);
     expect(found.red).toEqual([]);
