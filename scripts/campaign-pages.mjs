@@ -33,7 +33,7 @@ function page() {
   ].join('\n');
 }
 
-const COLUMNS = ['http-get', 'token-validate', 'token-issue', 'mariadb-set', 'rabbitmq-publish'];
+const COLUMNS = ['http-get', 'token-validate', 'token-issue', 'mariadb-set', 'rabbitmq-publish', 'instance-ping'];
 
 /** One line each: what the worst run cost, and how long the part took to come back. */
 function overview(names) {

@@ -48,6 +48,9 @@ const QUICK_BOOT = [
     'trace_eval_init,tracer_init_tracefs,init_kprobe_trace,init_kprobes,ftrace_check_for_weak_functions',
 ].join(' ');
 
+/** Emulated on a busy machine, the kernel measures its processor wrongly now and then: the clock of a guest ran 40 times too fast. */
+const CLOCK = 'no_timer_check tsc=unstable';
+
 /** Runs in the overlay; parameter: name of the kernel's package. */
 export const GUEST_INSIDE_SCRIPT = `
 # Same input, same bytes: fixed times, sorted names, a fixed FAT serial number.
@@ -90,7 +93,7 @@ find tree -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 (cd tree && find . | sort | cpio --quiet --reproducible -o -H newc -R 0:0) | gzip -n -1 > initrd.gz
 cp "kernel/boot/vmlinuz-$version" vmlinuz
 printf '%s\\n' 'DEFAULT guest' 'PROMPT 0' 'TIMEOUT 0' 'LABEL guest' ' KERNEL vmlinuz' \\
-  ' APPEND initrd=initrd.gz console=tty0 console=ttyS0,115200 quiet loglevel=3 no_timer_check ${QUICK_BOOT} net.ifnames=0 panic=10' > syslinux.cfg
+  ' APPEND initrd=initrd.gz console=tty0 console=ttyS0,115200 quiet loglevel=3 ${CLOCK} ${QUICK_BOOT} net.ifnames=0 panic=10' > syslinux.cfg
 touch -d "@$SOURCE_DATE_EPOCH" vmlinuz initrd.gz syslinux.cfg
 mib=$(( ($(stat -c %s vmlinuz) + $(stat -c %s initrd.gz)) / 1048576 + 6 ))
 sectors=$(( (mib - 1) * 2048 ))

@@ -26,6 +26,7 @@ import {
   libvirtFiles,
   libvirtUnits,
 } from './libvirt.ts';
+import { tapsStayOn } from './taps.ts';
 
 const UNIT = 'nova-compute';
 const NOTIFIES = [`unit:${UNIT}`];
@@ -63,7 +64,7 @@ export default component({
     { port: 5900, through: 6899, protocol: 'tcp', use: 'internal', from: 'members' },
   ],
   steps: [
-    { on: 'each', resources: (ctx) => [...libvirtFiles(ctx), ...libvirtUnits()] },
+    { on: 'each', resources: (ctx) => [...libvirtFiles(ctx), ...libvirtUnits(), ...tapsStayOn(ctx)] },
     { on: 'each', resources: computeResources },
   ],
   health: (ctx) => [

@@ -1,0 +1,41 @@
+// Where Open vSwitch forwards in a process, it may switch the tap of a new instance off: to make it promiscuous it reads its flags
+// and writes them back, and libvirt switches it on in between. The instance then runs without a network, and nobody says so
+// (measured: one start in some thirty on a busy host). A unit switches such a tap on again.
+// Source: Open vSwitch 3.5, lib/netdev-linux.c (update_flags); ip-monitor(8)
+import type { HostContext } from '../../model/component.ts';
+import type { Resource } from '../../model/resource.ts';
+import { configFile } from '../../resources/config-file.ts';
+import { file } from '../../resources/file.ts';
+import { unit } from '../../resources/unit.ts';
+import { datapathOf } from '../oslo/open-vswitch.ts';
+
+const NAME = 'hastack-taps';
+const PROGRAM = '/usr/local/lib/hastack/taps';
+
+const SCRIPT = `#!/bin/sh
+# Switches on the taps of instances that Open vSwitch has left off. Written by hastack; local changes are overwritten.
+ip -oneline monitor link | while read -r _ name flags _; do
+  case $name$flags in
+    tap*:'<'*PROMISC'>') ip link set dev "\${name%%[@:]*}" up 2>/dev/null ;;
+  esac
+done
+`;
+
+export function tapsStayOn(ctx: HostContext): readonly Resource[] {
+  if (!('neutron' in ctx.cluster.services) || datapathOf(ctx) !== 'netdev') return [];
+  const notifies = [`unit:${NAME}`];
+  return [
+    file({ path: PROGRAM, content: SCRIPT, mode: '0755', notifies }),
+    configFile(ctx, {
+      path: `/etc/systemd/system/${NAME}.service`,
+      format: 'systemd',
+      tree: {
+        Unit: { Description: 'Keeps the taps of instances switched on', Before: 'nova-compute.service' },
+        Service: { ExecStart: PROGRAM, Restart: 'always', RestartSec: '1' },
+        Install: { WantedBy: 'multi-user.target' },
+      },
+      notifies,
+    }),
+    unit(NAME),
+  ];
+}
