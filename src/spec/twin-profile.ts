@@ -213,9 +213,8 @@ function twinOf(cluster: Cluster, host: Host, bmc: Bmc | undefined): TwinHost {
       'the lab gives every twin a Redfish board, so that power can be cut',
     ),
     ...changed(`${at}.devices`, { real: host.devices, twin: undefined }, NO_DISKS),
-    ...changed(`${at}.watchdog`, { real: host.watchdog, twin: undefined }, 'twins have no watchdog'),
   ];
-  const { devices: _devices, watchdog: _watchdog, ...rest } = host;
+  const { devices: _devices, ...rest } = host;
   return { host: { ...rest, sshAddress, ...(bmc === undefined ? {} : { bmc }) }, differences };
 }
 
