@@ -72,9 +72,10 @@ async function kernelStart(
   const nics = nicsOfTwin(lab, twin);
   await writeBootFiles(lab, twin, nics);
   // nspawn makes its cables itself; these stay while the kernel restarts.
+  // The twin lacks CAP_NET_ADMIN: some kernels then let it open only a tap that it owns.
   const [console, taps] = [consoleLink(twin.host.name), nics.map(({ link }) => link)];
   await batch(lab.names, [
-    ...[...taps, console].map((name) => `tuntap add dev ${name} mode tap`),
+    ...[...taps, console].map((name) => `tuntap add dev ${name} mode tap user 0`),
     `link set dev ${console} up`,
     `address add fe80::1/64 dev ${console} nodad`,
   ]);
