@@ -10,7 +10,7 @@ export default component({
   service: 'instance-ha',
   roles: [],
   placedOn: (cluster) => watchedHosts(cluster).map(({ name }) => name),
-  after: [],
+  after: ['firewall'],
   when: (cluster) => 'instance-ha' in cluster.services && watchedHosts(cluster).length > 0,
   startedBy: 'host',
   ownKernel: true,

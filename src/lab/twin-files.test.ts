@@ -45,7 +45,7 @@ describe('the files of a twin', () => {
 
   it('reach BMCs outside of the networks through the operator', () => {
     expect(files.get('/etc/systemd/network/10-eno1.network')?.content).toContain(
-      '[Route]\nDestination=10.71.9.12/32\nGateway=10.71.0.254\n',
+      '[Route]\nDestination=10.71.9.0/24\nGateway=10.71.0.254\n',
     );
     expect(files.get('/etc/systemd/network/10-bond0.network')?.content).not.toContain('[Route]');
   });

@@ -1,6 +1,7 @@
 // The files that make a copy of the golden image a certain host: name, machine-id, ssh host key, root's key,
 // systemd-networkd. Pure texts. They are laid into the twin's disk once, when it is made; from then on the
 // disk is the twin's own, as a server's is. Manuals: systemd.network(5), sshd_config(5), machine-id(5).
+import { outermost } from '../lib/cidr.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import { fullUnitName, HELD_DIRECTORY, HOLD_LINES, holdPath } from '../model/unit.ts';
 import type { Topology } from './topology.ts';
@@ -74,16 +75,13 @@ export interface Route {
   readonly gateway: string;
 }
 
-/** BMCs that lie in no network: reached through the operator's address, as by a gateway. */
+/** BMCs that lie in no network: reached through the operator's address, as by a gateway. Also their neighbours: hosts are added later. */
 function bmcRoutes(cluster: Cluster, host: Host, topology: Topology): readonly Route[] {
   const network = cluster.uses.management ?? Object.keys(host.addresses)[0];
   const vantage = topology.segments.flatMap((segment) => segment.vantages).find((each) => each.network === network);
   if (network === undefined || vantage === undefined || host.addresses[network] === undefined) return [];
-  return topology.loopback.map((address) => ({
-    network,
-    destination: `${address}/${address.includes(':') ? 128 : 32}`,
-    gateway: vantage.address,
-  }));
+  const around = outermost(topology.loopback.map((address) => `${address}/${address.includes(':') ? 64 : 24}`));
+  return around.map((destination) => ({ network, destination, gateway: vantage.address }));
 }
 
 function sshdConfig(cluster: Cluster): string {
