@@ -27,6 +27,8 @@ export const OVS_UNITS = [
 ] as const;
 
 const LINKS = '/usr/local/lib/hastack/ovs-links';
+/** modprobe.d(5) */
+const NO_MODULE = '/etc/hastack/openvswitch-modprobe.conf';
 const TUNNEL_BRIDGE = 'br-tunnel';
 
 export function datapathOf(ctx: Pick<HostContext, 'options'>): 'system' | 'netdev' {
@@ -60,8 +62,15 @@ function databaseResources(ctx: HostContext): readonly Resource[] {
       path: '/etc/systemd/system/ovs-vswitchd.service.d/hastack.conf',
       overrideAs: 'ovs-vswitchd.service',
       format: 'systemd',
-      tree: { Service: { ExecStartPost: `-${LINKS}` } },
+      tree: {
+        Service: {
+          ExecStartPost: `-${LINKS}`,
+          // Its start script gives up where the kernel loads modules and lacks this one, though a process needs none.
+          ...(datapathOf(ctx) === 'netdev' ? { Environment: `"MODPROBE_OPTIONS=--config ${NO_MODULE}"` } : {}),
+        },
+      },
     }),
+    ...(datapathOf(ctx) === 'netdev' ? [file({ path: NO_MODULE, content: 'install openvswitch /bin/true\n' })] : []),
     unit('ovsdb-server', { onChange: 'nothing' }),
   ];
 }
