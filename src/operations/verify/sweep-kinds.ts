@@ -38,7 +38,7 @@ export const PROJECT_KINDS: readonly Kind[] = [
       session.request('orchestration', { method: 'DELETE', path: `/stacks/${name}/${id}`, signal }),
   },
   owned('floating address', 'floatingips'),
-  inProject({ name: 'instance', service: 'compute', path: '/servers', key: 'servers' }),
+  { ...inProject({ name: 'instance', service: 'compute', path: '/servers', key: 'servers' }), remove: removeInstance },
   inProject({ name: 'server group', service: 'compute', path: '/os-server-groups', key: 'server_groups' }),
   inProject({ name: 'volume', service: 'volume', path: '/volumes', key: 'volumes' }),
   { ...owned('router', 'routers'), remove: removeRouter },
@@ -159,6 +159,14 @@ async function ownedBy({ admin, projectId, signal }: Where, collection: string):
   return (found[collection.replaceAll('-', '_')] ?? [])
     .filter(({ project_id: owner }) => owner === projectId)
     .map((item) => ({ ...item, name: item.name ?? '' }));
+}
+
+/** Not during its evacuation, as after a drill that was stopped: its disk would stay in Ceph, and its volume reserved for ever. */
+async function removeInstance({ session, signal }: Where, { id }: Item): Promise<unknown> {
+  const at = { path: `/servers/${id}`, version: COMPUTE_VERSION, signal };
+  const { server } = await session.request<{ readonly server: { readonly status: string } }>('compute', at);
+  if (server.status === 'REBUILD') throw new Error('it is being started on another host');
+  return session.request('compute', { ...at, method: 'DELETE' });
 }
 
 async function removeRouter({ admin, signal }: Where, { id }: Item): Promise<void> {
