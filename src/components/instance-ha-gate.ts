@@ -1,5 +1,8 @@
 // A host whose instances are being started elsewhere must not start them too when it comes back: nova-compute, which does
 // that, waits there until all of them are.
+//
+// One that its watchdog has reset is back long before the cluster takes it for off, and would run them at that moment. So after a
+// boot it waits for the cluster too, which connects to it only when its fencing is over.
 import { hostsWithRole } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
@@ -9,16 +12,41 @@ import { file } from '../resources/file.ts';
 import { MOVING } from './instance-ha/program.ts';
 import { CONF } from './nova-compute/config.ts';
 import { NOVA_API } from './nova/python-api.ts';
+import { fenceDevices } from './pacemaker/fencing.ts';
+import { REMOTE_PORT } from './pacemaker/remotes.ts';
+import { watchedHosts } from './pacemaker/watchdog.ts';
 
 const GATE = '/usr/local/lib/hastack/instance-ha-gate';
+const WATCHED = '--watchdog';
 
 const GATE_PROGRAM = String.raw`#!/usr/bin/python3
 # Written by hastack; local changes are overwritten.
+import pathlib
+import subprocess
 import sys
 import time
 ${NOVA_API}
 
-def main(host):
+def said_by(*words):
+    return subprocess.run(words, capture_output=True, text=True, check=False).stdout.strip()
+
+
+def await_cluster():
+    # Not at its first deployment: the cluster does not know of it yet. systemd begins the wait anew every few minutes.
+    note = pathlib.Path("/run/lock/hastack-awaits-cluster")
+    if said_by("systemctl", "is-system-running") in ("initializing", "starting"):
+        note.touch()
+    if not note.exists():
+        return
+    print("waits until Pacemaker on a control host has connected to this one", flush=True)
+    while not said_by("ss", "-Htn", "state", "established", "sport = :${REMOTE_PORT}"):
+        time.sleep(1)
+    note.unlink()
+
+
+def main(host, *options):
+    if "${WATCHED}" in options:
+        await_cluster()
     said = None
     while True:
         try:
@@ -35,7 +63,7 @@ def main(host):
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1]))
+    sys.exit(main(*sys.argv[1:]))
 `;
 
 export default component({
@@ -51,12 +79,15 @@ export default component({
 });
 
 function resources(ctx: HostContext): readonly Resource[] {
+  const { name } = ctx.host;
+  const isWatched = watchedHosts(ctx.cluster).some((host) => host.name === name) && fenceDevices(ctx).hosts.has(name);
+  const gate = [GATE, name, ...(isWatched ? [WATCHED] : [])].join(' ');
   return [
     file({ path: GATE, content: GATE_PROGRAM, mode: '0755' }),
     configFile(ctx, {
       path: '/etc/systemd/system/nova-compute.service.d/hastack-instance-ha.conf',
       format: 'systemd',
-      tree: { Service: { ExecStartPre: `${GATE} ${ctx.host.name}`, TimeoutStartSec: 'infinity' } },
+      tree: { Service: { ExecStartPre: gate } },
     }),
   ];
 }

@@ -13,6 +13,7 @@ import type { Markup } from '../../formats/xml-write.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import { pairs } from '../../resources/pacemaker.ts';
 import { remoteHosts } from './remotes.ts';
+import { staying } from './staying.ts';
 
 const SBD_SECONDS = 30;
 const ASSUMED_OFF_SECONDS = 3 * SBD_SECONDS;
@@ -47,6 +48,7 @@ export function watchdogFencing(cluster: Cluster, fenced: ReadonlySet<string>): 
     // Its name is Pacemaker's. Whoever is not in the list needs no sbd.
     resources: [
       markup('primitive', { id: 'watchdog', class: 'stonith', type: 'fence_watchdog' }, [
+        staying('watchdog'),
         markup(
           'instance_attributes',
           { id: 'watchdog-hosts' },
