@@ -159,7 +159,7 @@ ${sh`nft list table inet ${TABLE} >/dev/null 2>&1 || exit_early=1; [ -n "\${exit
 /** At the way out of the interfaces: what Keepalived announces passes by all earlier hooks. */
 function silence({ cluster, host }: NetworkPlace): readonly string[] {
   const interfaces = cluster.hosts.find(({ name }) => name === host)?.interfaces ?? {};
-  const vips = cluster.vips.filter(({ address, network }) => !address.includes(':') && network in interfaces);
+  const vips = cluster.vips.filter(({ address, hosts }) => !address.includes(':') && hosts.includes(host));
   if (vips.length === 0) return [];
   const devices = new Set(vips.map(({ network }) => interfaces[network]));
   return [
