@@ -1,8 +1,12 @@
-// sbd on compute hosts that have a watchdog: it resets a host that the cluster has lost (pacemaker/watchdog.ts).
-// It starts and ends with pacemaker_remote, which pacemaker-remote.ts starts again for it.
+// Compute hosts that have a watchdog reset themselves when the cluster has lost them (pacemaker/watchdog.ts).
+// sbd starts and ends with pacemaker_remote, which pacemaker-remote.ts starts again for it.
 import { component } from '../model/component.ts';
+import type { HostContext } from '../model/component.ts';
+import type { Resource } from '../model/resource.ts';
+import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
-import { SBD_DEFAULTS, watchedHosts } from './pacemaker/watchdog.ts';
+import { unit } from '../resources/unit.ts';
+import { SBD_DEFAULTS, WATCH_PATH, WATCH_SCRIPT, WATCH_SERVICE, WATCH_UNIT, watchedHosts } from './pacemaker/watchdog.ts';
 
 export default component({
   id: 'host-watchdog',
@@ -15,12 +19,23 @@ export default component({
   startedBy: 'host',
   ownKernel: true,
   packages: ['sbd', 'pacemaker-cli-utils'],
-  steps: [{ on: 'each', resources: () => [file({ path: '/etc/default/sbd', content: SBD_DEFAULTS })] }],
+  steps: [{ on: 'each', resources }],
   health: () => [
     {
       name: 'this host resets itself when the cluster has lost it',
-      script: `systemctl is-active sbd_remote`,
+      script: `systemctl --quiet is-active sbd_remote || { echo 'sbd does not run'; exit 1; }
+said=$(systemctl show --value --property StatusText ${WATCH_UNIT}); echo "\${said:-${WATCH_UNIT} does not run}"; [ "$said" = armed ]`,
     },
   ],
   failure: () => [],
 });
+
+function resources(ctx: HostContext): readonly Resource[] {
+  const notifies = [`unit:${WATCH_UNIT}`];
+  return [
+    file({ path: '/etc/default/sbd', content: SBD_DEFAULTS }),
+    file({ path: WATCH_PATH, content: WATCH_SCRIPT, mode: '0755', notifies }),
+    configFile(ctx, { path: `/etc/systemd/system/${WATCH_UNIT}.service`, format: 'systemd', tree: WATCH_SERVICE, notifies }),
+    unit(WATCH_UNIT),
+  ];
+}

@@ -10,7 +10,7 @@ import { file } from '../resources/file.ts';
 import { runOnce } from '../resources/run.ts';
 import { unit } from '../resources/unit.ts';
 import { AUTHKEY, REMOTE_KEY, REMOTE_PORT, remoteHosts } from './pacemaker/remotes.ts';
-import { SBD_DEFAULTS } from './pacemaker/watchdog.ts';
+import { SBD_DEFAULTS, WATCH_UNIT } from './pacemaker/watchdog.ts';
 
 export default component({
   id: 'pacemaker-remote',
@@ -62,7 +62,8 @@ function unfed(host: string): Resource {
     name: 'no-watchdog',
     unless: `! systemctl --quiet is-enabled sbd_remote 2>/dev/null ||
 cibadmin --query --xpath "//primitive[@id='watchdog']" 2>/dev/null | ${sh`grep --quiet --word-regexp ${host}`}`,
-    script: `systemctl --quiet disable sbd_remote
+    script: `systemctl --quiet disable --now ${WATCH_UNIT} || :
+systemctl --quiet disable sbd_remote
 systemctl daemon-reload
 systemctl restart pacemaker_remote`,
   });

@@ -1,13 +1,17 @@
-// The second level of fencing, for compute hosts whose board may die with them: a watchdog in the host resets it unless it is
-// fed, and sbd feeds it only while the cluster answers. Who has not been heard for long enough is then known to be off.
+// The second level of fencing, for compute hosts whose board may die with them: a host that has not heard of a majority for a
+// minute resets itself. Who has not been heard for longer is then known to be off.
 //
-// The rule for the times: sbd takes the silence of the cluster for a failure after its time-out, and the watchdog bites one
-// time-out later, some seconds more for its rounds. Pacemaker must wait longer than both, and has waited 20 s for the host before.
-// The time-out itself has to outlast a change of the control host that holds the connection: some 15 s, as one that dies is
-// missed after 8 s.
+// sbd feeds the host's watchdog, which resets one that hangs; Pacemaker insists on it. It should watch the cluster too, but that
+// of Debian 13 waits for ever for a daemon that compute hosts have not (1.5.2, servant_pcmk), and feeds on: measured, a host that
+// was cut off lived on. So a unit asks the cluster, and systemd resets the host when that has no good answer to report.
+//
+// The rule for the times: Pacemaker must wait longer than either takes. The minute has to outlast a change of the control host
+// that holds the connection: one that dies is missed after 8 s, and fenced first.
 //
 // Members of the cluster have none: without a majority each would reset itself, and nothing of theirs waits for fencing.
-// Manuals: sbd(8); Pacemaker Explained, "Cluster Options" (stonith-watchdog-timeout), "Fencing Topology"; fence_watchdog(8)
+// Manuals: sbd(8); Pacemaker Explained, "Cluster Options" (stonith-watchdog-timeout), "Fencing Topology"; fence_watchdog(8);
+// systemd.service(5), WatchdogSec
+import type { ConfigTree } from '../../formats/config-tree.ts';
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
@@ -16,7 +20,8 @@ import { remoteHosts } from './remotes.ts';
 import { staying } from './staying.ts';
 
 const SBD_SECONDS = 30;
-const ASSUMED_OFF_SECONDS = 3 * SBD_SECONDS;
+const SILENT_SECONDS = 60;
+const ASSUMED_OFF_SECONDS = 90;
 
 /** Debian's units of sbd and of Pacemaker's remote daemon both read it. */
 export const SBD_DEFAULTS = `# Written by hastack; local changes are overwritten.
@@ -26,6 +31,43 @@ SBD_WATCHDOG_DEV=/dev/watchdog
 SBD_WATCHDOG_TIMEOUT=${SBD_SECONDS}
 SBD_TIMEOUT_ACTION=flush,reboot
 `;
+
+export const WATCH_UNIT = 'hastack-cluster-watch';
+export const WATCH_PATH = '/usr/local/lib/hastack/cluster-watch';
+
+/** The cluster counts on a host from its first answer until Pacemaker's daemon there is stopped or started anew on purpose. */
+export const WATCH_SCRIPT = `#!/bin/sh
+# Written by hastack; local changes are overwritten. systemd resets this host unless it is told every minute that all is well.
+daemon() { systemctl show --value --property "$1" pacemaker_remote; }
+has_left() {
+  [ "$(daemon ActiveState)" = inactive ] || { [ "$(daemon InvocationID)" != "$counted" ] && [ "$(daemon NRestarts)" = 0 ]; }
+}
+counted=
+while :; do
+  if [ "$(timeout -s KILL 10 crm_node --quorum 2>/dev/null)" = 1 ]; then
+    counted=$(daemon InvocationID)
+    systemd-notify WATCHDOG=1 STATUS=armed
+  elif [ -z "$counted" ] || has_left; then
+    counted=
+    systemd-notify WATCHDOG=1 'STATUS=waits for the cluster'
+  else
+    echo 'no majority of the cluster answers: this host is reset within a minute'
+  fi
+  sleep 5
+done
+`;
+
+export const WATCH_SERVICE: ConfigTree = {
+  Unit: { Description: 'Resets this host when it has lost the cluster', FailureAction: 'reboot-immediate' },
+  Service: {
+    ExecStart: WATCH_PATH,
+    NotifyAccess: 'all',
+    WatchdogSec: String(SILENT_SECONDS),
+    WatchdogSignal: 'SIGKILL',
+    OOMScoreAdjust: '-1000',
+  },
+  Install: { WantedBy: 'multi-user.target' },
+};
 
 export function watchedHosts(cluster: Cluster): readonly Host[] {
   return remoteHosts(cluster).filter(({ watchdog }) => watchdog === true);
