@@ -44,7 +44,7 @@ has_left() {
 }
 counted=
 while :; do
-  if [ "$(timeout -s KILL 10 crm_node --quorum 2>/dev/null)" = 1 ]; then
+  if timeout -s KILL 10 cibadmin --query --no-children --xpath "/cib[@have-quorum='1']" >/dev/null 2>&1; then
     counted=$(daemon InvocationID)
     systemd-notify WATCHDOG=1 STATUS=armed
   elif [ -z "$counted" ] || has_left; then
