@@ -6,7 +6,14 @@ import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
-import { SBD_DEFAULTS, WATCH_PATH, WATCH_SCRIPT, WATCH_SERVICE, WATCH_UNIT, watchedHosts } from './pacemaker/watchdog.ts';
+import {
+  SBD_DEFAULTS,
+  WATCH_PATH,
+  WATCH_SCRIPT,
+  WATCH_SERVICE,
+  WATCH_UNIT,
+  watchedHosts,
+} from './pacemaker/watchdog.ts';
 
 export default component({
   id: 'host-watchdog',
@@ -35,7 +42,12 @@ function resources(ctx: HostContext): readonly Resource[] {
   return [
     file({ path: '/etc/default/sbd', content: SBD_DEFAULTS }),
     file({ path: WATCH_PATH, content: WATCH_SCRIPT, mode: '0755', notifies }),
-    configFile(ctx, { path: `/etc/systemd/system/${WATCH_UNIT}.service`, format: 'systemd', tree: WATCH_SERVICE, notifies }),
+    configFile(ctx, {
+      path: `/etc/systemd/system/${WATCH_UNIT}.service`,
+      format: 'systemd',
+      tree: WATCH_SERVICE,
+      notifies,
+    }),
     unit(WATCH_UNIT),
   ];
 }

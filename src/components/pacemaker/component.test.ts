@@ -11,7 +11,7 @@ import { checkSpec, requireCluster } from '../../spec/check.ts';
 import { initText } from '../../spec/init.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { nodeIds } from './corosync.ts';
-import { SBD_DEFAULTS, watchdogFencing } from './watchdog.ts';
+import { SBD_DEFAULTS, WATCH_SERVICE, watchdogFencing } from './watchdog.ts';
 
 const GOLDEN = '../__golden__/pacemaker-all';
 const cluster = requireCluster(checkSpec(initText('pacemaker-all', {}), 'pacemaker-all.yaml'));
@@ -70,10 +70,12 @@ describe('a compute host with a watchdog', () => {
     ]);
   });
 
-  it('is waited for longer than twice what sbd waits: sooner it may be alive', () => {
+  it('is waited for longer than it takes to reset itself: sooner it may be alive', () => {
     const feeds = Number(/^SBD_WATCHDOG_TIMEOUT=(\d+)$/m.exec(SBD_DEFAULTS)?.[1]);
     const { properties } = watchdogFencing({ ...cluster, hosts }, new Set(['cmp1']));
-    expect(Number.parseInt(properties['stonith-watchdog-timeout'] ?? '', 10)).toBeGreaterThan(2 * feeds + 10);
+    const waits = Number.parseInt(properties['stonith-watchdog-timeout'] ?? '', 10);
+    expect(waits).toBeGreaterThan(2 * feeds + 10);
+    expect(waits).toBeGreaterThan(Number(WATCH_SERVICE['Service']?.['WatchdogSec']) + 20);
   });
 
   it('is nothing that Pacemaker is told of without one', () => {
