@@ -31,6 +31,7 @@ export const STATE_FILE = '/run/hastack-instance-ha.json';
 export const INSTANCE_HA_PROGRAM = String.raw`#!/usr/bin/python3
 # Written by hastack; local changes are overwritten.
 import json
+import math
 import os
 import socket
 import subprocess
@@ -95,7 +96,9 @@ def connected_remotes():
     online as long as the cluster tries to reach it: also one that was switched off to work on it.
     """
     connections = in_cib("lrm_resource", "//lrm_resource[@type='remote'][lrm_rsc_op]")
-    last = [(each.get("id"), max(each, key=lambda done: int(done.get("call-id")))) for each in connections]
+    # What is under way has the number -1, and takes the place of the stop before it.
+    when = lambda operation: math.inf if operation.get("call-id") == "-1" else int(operation.get("call-id"))
+    last = [(each.get("id"), max(each, key=when)) for each in connections]
     return {host for host, done in last if done.get("interval") != "0" and done.get("rc-code") == "0"}
 
 

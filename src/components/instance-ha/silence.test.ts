@@ -82,7 +82,7 @@ def connection(host, *operations):
     return '<lrm_resource id="%s" type="remote">%s</lrm_resource>' % (host, "".join(each % one for one in operations))
 states = state % (1, "1766570000") + state % (2, "0") + state % (3, "0")
 connections = (connection("cmp2", ("monitor", 1, 7, 0)) + connection("cmp2", ("monitor", 10, 0, 5000), ("start", 9, 0, 0))
-    + connection("cmp3", ("monitor", 4, 0, 5000), ("stop", 5, 0, 0), ("start", -1, 193, 0))
+    + connection("cmp3", ("monitor", 4, 0, 5000), ("start", -1, 193, 0))
     + connection("cmp4", ("monitor", 4, 0, 5000), ("start", 6, 1, 0)))
 def command(*words):
     said = "<xpath-query>%s</xpath-query>" % (connections if "lrm_resource" in words[-1] else states)
