@@ -1,7 +1,7 @@
-// Where Open vSwitch forwards in a process, it may switch the tap of a new instance off: to make it promiscuous it reads its flags
-// and writes them back, and libvirt switches it on in between. The instance then runs without a network, and nobody says so
-// (measured: one start in some thirty on a busy host). A unit switches such a tap on again.
-// Source: Open vSwitch 3.5, lib/netdev-linux.c (update_flags); ip-monitor(8)
+// Where Open vSwitch forwards in a process, the tap of a new instance may be left promiscuous and switched off: it runs without a
+// network, and nobody says so (seen once in 25 evacuations on a busy host). The switch and libvirt set its flags at the same
+// moment, so one has probably written over the other. A unit switches such a tap on again.
+// Manual: ip-monitor(8)
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
