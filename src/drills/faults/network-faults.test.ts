@@ -21,8 +21,8 @@ const cluster = {
   ssh: { port: 22 },
   uses: { internal: 'data' },
   vips: [
-    { name: 'public', network: 'management', address: '10.10.1.10' },
-    { name: 'internal', network: 'data', address: '10.10.10.10' },
+    { name: 'public', network: 'management', address: '10.10.1.10', hosts: ['ctl1', 'ctl2', 'ctl3'] },
+    { name: 'internal', network: 'data', address: '10.10.10.10', hosts: ['ctl1', 'ctl2', 'ctl3'] },
   ],
   hosts: ['ctl1', 'ctl2', 'ctl3'].map((name, index) => ({
     name,
