@@ -74,11 +74,17 @@ export async function mustRun(
 ): Promise<string> {
   const result = await hosts.run(host, script.text, script);
   if (result.code === 0) return result.stdout;
-  const detail = (result.stderr.trim() || result.stdout.trim()).split('\n').at(-1) ?? '';
+  const detail = cause(result.stderr.trim() || result.stdout.trim());
   throw new HastackError({
     code: 'environment',
     host,
     message: `a step of the drill failed on ${host} with status ${result.code}${detail === '' ? '' : `: ${detail}`}`,
     hint: 'Bring the cluster back with `hastack recover`, then repeat the drill.',
   });
+}
+
+/** The last line; nft ends with the rule and marks under it, and has said what is wrong before. */
+function cause(said: string): string {
+  const lines = said.split('\n');
+  return (/^[\s~]*\^[\s^~]*$/.test(lines.at(-1) ?? '') ? lines.at(-3) : lines.at(-1)) ?? '';
 }
