@@ -4,7 +4,7 @@ import { devices } from '../schema/disks.ts';
 import { existing } from '../schema/existing-ceph.ts';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
-import { LITTLE_MEMORY, NO_DISKS } from './shared.ts';
+import { FEW_PROCESSORS, LITTLE_MEMORY, NO_DISKS } from './shared.ts';
 
 export default service({
   title: 'Ceph',
@@ -37,6 +37,14 @@ export default service({
       in: ['ceph.conf', 'osd'],
       set: { osd_memory_target: 939_524_096, osd_memory_cache_min: 67_108_864, osd_mclock_skip_benchmark: true },
       why: LITTLE_MEMORY,
+    },
+    {
+      for: 'twin',
+      in: ['ceph.conf', 'client.nova'],
+      // An emulated BIOS keeps a processor busy while it waits for each of 700 reads, and the usual cache reads nothing ahead.
+      // Volumes have another user: they are as on servers.
+      set: { rbd_cache_policy: 'writeback', rbd_readahead_max_bytes: 4_194_304 },
+      why: FEW_PROCESSORS,
     },
   ],
 });
