@@ -65,5 +65,6 @@ describe('a watchdog', () => {
 
   it('is missed nowhere else', () => {
     expect(said(watchdog, machines)).toEqual([]);
+    expect(said(watchdog, machines, { watchdog: true, roles: ['control'] })).toEqual([]);
   });
 });

@@ -1,4 +1,5 @@
 // The watchdog that the spec counts on is there.
+import { watchedHosts } from '../model/remote-hosts.ts';
 import { hostCheck, onEachHost } from './check.ts';
 import type { Outcome } from './check.ts';
 
@@ -8,8 +9,8 @@ export default hostCheck({
   impact: 'Pacemaker does not start on the host: it refuses to count on a watchdog that is not there.',
   source: 'sbd(8), "Configure a watchdog"',
   check: (input) =>
-    onEachHost(input, 'system', ({ name, watchdog: wanted }, { watchdog }): readonly Outcome[] => {
-      if (wanted !== true || watchdog) return [];
+    onEachHost(input, 'system', ({ name }, { watchdog }): readonly Outcome[] => {
+      if (watchdog || !watchedHosts(input.cluster).some((each) => each.name === name)) return [];
       return [
         {
           path: ['hosts', name, 'watchdog'],

@@ -2,6 +2,7 @@
 // sbd starts and ends with pacemaker_remote, which pacemaker-remote.ts starts again for it.
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
+import { watchedHosts } from '../model/remote-hosts.ts';
 import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
@@ -12,7 +13,6 @@ import {
   WATCH_SCRIPT,
   WATCH_SERVICE,
   WATCH_UNIT,
-  watchedHosts,
 } from './pacemaker/watchdog.ts';
 
 export default component({
@@ -22,7 +22,7 @@ export default component({
   roles: [],
   placedOn: (cluster) => watchedHosts(cluster).map(({ name }) => name),
   after: ['firewall'],
-  when: (cluster) => 'instance-ha' in cluster.services && watchedHosts(cluster).length > 0,
+  when: (cluster) => watchedHosts(cluster).length > 0,
   startedBy: 'host',
   ownKernel: true,
   packages: ['sbd', 'pacemaker-cli-utils'],

@@ -6,6 +6,7 @@
 import { hostsWithRole } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
+import { watchedHosts } from '../model/remote-hosts.ts';
 import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
@@ -14,7 +15,6 @@ import { CONF } from './nova-compute/config.ts';
 import { NOVA_API } from './nova/python-api.ts';
 import { fenceDevices } from './pacemaker/fencing.ts';
 import { REMOTE_PORT } from './pacemaker/remotes.ts';
-import { watchedHosts } from './pacemaker/watchdog.ts';
 
 const GATE = '/usr/local/lib/hastack/instance-ha-gate';
 const WATCHED = '--watchdog';

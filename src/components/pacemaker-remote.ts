@@ -4,12 +4,13 @@
 import { sha256Hex } from '../lib/hash.ts';
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
+import { remoteHosts } from '../model/remote-hosts.ts';
 import type { Resource } from '../model/resource.ts';
 import { sh } from '../remote/shell.ts';
 import { file } from '../resources/file.ts';
 import { runOnce } from '../resources/run.ts';
 import { unit } from '../resources/unit.ts';
-import { AUTHKEY, REMOTE_KEY, REMOTE_PORT, remoteHosts } from './pacemaker/remotes.ts';
+import { AUTHKEY, REMOTE_KEY, REMOTE_PORT } from './pacemaker/remotes.ts';
 import { SBD_DEFAULTS, WATCH_UNIT } from './pacemaker/watchdog.ts';
 
 export default component({

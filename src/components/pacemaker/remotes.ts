@@ -6,8 +6,6 @@
 // Manual: Pacemaker Remote, "ocf:pacemaker:remote"
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
-import { hostsWithRole } from '../../model/cluster.ts';
-import type { Cluster, Host } from '../../model/cluster.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { pairs } from '../../resources/pacemaker.ts';
 import { staying } from './staying.ts';
@@ -18,13 +16,6 @@ export const REMOTE_PORT = 3121;
 /** Seconds. */
 export const LOOK_EVERY = 5;
 export const LOST_AFTER = 20;
-
-/** Compute hosts; one that is a member of the cluster is watched as that. */
-export function remoteHosts(cluster: Cluster): readonly Host[] {
-  const members = cluster.services['pacemaker']?.['hosts'];
-  const hosts = hostsWithRole(cluster, 'compute');
-  return Array.isArray(members) ? hosts.filter(({ name }) => !members.includes(name)) : hosts;
-}
 
 /** Only those that can be fenced: one that cannot would hold up the others. */
 export function remoteNodes(ctx: ClusterContext, fenced: ReadonlySet<string>): readonly Markup[] {

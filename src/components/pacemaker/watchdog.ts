@@ -14,9 +14,9 @@
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
-import type { Cluster, Host } from '../../model/cluster.ts';
+import type { Cluster } from '../../model/cluster.ts';
+import { watchedHosts } from '../../model/remote-hosts.ts';
 import { pairs } from '../../resources/pacemaker.ts';
-import { remoteHosts } from './remotes.ts';
 import { staying } from './staying.ts';
 
 const SBD_SECONDS = 30;
@@ -68,10 +68,6 @@ export const WATCH_SERVICE: ConfigTree = {
   },
   Install: { WantedBy: 'multi-user.target' },
 };
-
-export function watchedHosts(cluster: Cluster): readonly Host[] {
-  return remoteHosts(cluster).filter(({ watchdog }) => watchdog === true);
-}
 
 export interface WatchdogFencing {
   readonly properties: Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 // A compute host and its board are lost together, so nobody can say that it is off: its watchdog is the promise.
-import { watchedHosts } from '../../components/pacemaker/watchdog.ts';
+import { watchedHosts } from '../../model/remote-hosts.ts';
 import type { Drill, FaultContext } from '../drill.ts';
 import type { Fault } from '../faults/fault.ts';
 import { loseBoard } from '../faults/network-faults.ts';

@@ -1,6 +1,7 @@
 // What the watchdog of a host does, and where it does nothing.
 import type { Cluster, Host } from '../../model/cluster.ts';
-import { membersOf, specRule } from './rule.ts';
+import { remoteHosts } from '../../model/remote-hosts.ts';
+import { specRule } from './rule.ts';
 import type { Hit } from './rule.ts';
 
 export default specRule({
@@ -27,9 +28,9 @@ function hitOf(cluster: Cluster, host: Host): Hit {
   };
 }
 
-function whyUnused(cluster: Cluster, { name, roles, bmc }: Host): string | undefined {
+function whyUnused(cluster: Cluster, { name, bmc }: Host): string | undefined {
   if (!('instance-ha' in cluster.services)) return 'nothing starts its instances elsewhere (instance-ha)';
-  if (!roles.includes('compute') || membersOf(cluster, 'pacemaker')?.includes(name) === true)
+  if (!remoteHosts(cluster).some((each) => each.name === name))
     return 'it is for compute hosts that are no controllers';
   return bmc === undefined ? 'it comes after a board, and none is given (bmc)' : undefined;
 }
