@@ -8,6 +8,7 @@ import { withLock } from './lock.ts';
 import { hasOwnKernel } from './prepare.ts';
 import { forgetTwin, initOf, killTwin, startTwin } from './twin.ts';
 import { waitFor } from './wait.ts';
+import { endYielding } from './yielding.ts';
 
 export type PowerAction = 'on' | 'off' | 'reset' | 'shutdown';
 
@@ -42,7 +43,10 @@ export async function withTwinLock<T>(lab: Lab, host: string, act: () => Promise
 async function carryOut(lab: Lab, host: string, action: PowerAction): Promise<void> {
   const twin = twinOf(lab, host);
   if (action === 'shutdown') return shutDown(lab, host);
-  if (action === 'off' || action === 'reset') await killTwin(lab, twin);
+  if (action === 'off' || action === 'reset') {
+    await killTwin(lab, twin);
+    await endYielding(lab);
+  }
   if ((action === 'on' || action === 'reset') && !(await isOn(lab, host)))
     await startTwin(lab, twin, { yielding: true });
 }

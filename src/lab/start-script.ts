@@ -3,6 +3,8 @@
 // seconds a boot may yield at most (0: not at all); then what their root is made of; then the program that is the twin.
 // The copies of other labs' namespace files in this mount namespace would keep those namespaces alive.
 
+export const YIELDING_NICENESS = 10;
+
 const BEGIN = `
 launcher=$1 container=$2 memory=$3 patience=$4
 shift 4
@@ -41,7 +43,7 @@ while :; do
   mkdir -p "$container"
   code=0 niceness=0 catching_up=
   if [ "$patience" -gt 0 ]; then
-    niceness=10
+    niceness=${YIELDING_NICENESS}
     catch_up &
     catching_up=$!
   fi
