@@ -7,13 +7,7 @@ import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
-import {
-  SBD_DEFAULTS,
-  WATCH_PATH,
-  WATCH_SCRIPT,
-  WATCH_SERVICE,
-  WATCH_UNIT,
-} from './pacemaker/watchdog.ts';
+import { SBD_DEFAULTS, WATCH_PATH, WATCH_SCRIPT, WATCH_SERVICE, WATCH_UNIT } from './pacemaker/watchdog.ts';
 
 export default component({
   id: 'host-watchdog',

@@ -1,11 +1,14 @@
-// The proof that no instance runs twice, put to the test: without fencing it must fail. On twins that are up, deployed to and healthy:
+// What drills of instance HA cannot show: that their proof fails without fencing, and that a watchdog spares a healthy host.
+// On twins that are up, deployed to and healthy; campaigns/pacemaker-watchdog.yaml has a watchdog:
 //   HASTACK_TWINS=examples/pacemaker-all.yaml npx vitest run --project real test/real/instance-ha.test.ts
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
+import { WATCH_UNIT } from '../../src/components/pacemaker/watchdog.ts';
 import type { Status } from '../../src/flows/status.ts';
 import type { DrillReport } from '../../src/model/drill.ts';
 import { sh } from '../../src/remote/shell.ts';
 import { MINUTES, say } from './support/lab-tools.ts';
-import { TWINS, healthy, json, on } from './support/running-twins.ts';
+import { SPEC, TWINS, hastack, healthy, json, on } from './support/running-twins.ts';
 
 const AGENT = '/usr/sbin/fence_redfish';
 
@@ -30,5 +33,28 @@ it.skipIf(TWINS === undefined)(
     const [drill] = (await json<DrillReport>('drill', '--yes', 'compute-cut-off')).drills;
     say(`${drill?.verdict}: ${drill?.reason}`);
     expect(drill).toMatchObject({ verdict: 'fail', reason: expect.stringContaining('ran on two hosts at a time') });
+  },
+);
+
+it.skipIf(TWINS === undefined)(
+  'a host with a watchdog lives on when the controller that holds its connection dies',
+  { timeout: 15 * MINUTES },
+  async ({ skip }) => {
+    await healthy();
+    const { nodes = [] } = (await json<Status>('status')).pacemaker ?? {};
+    const watch = `systemctl show --value --property StatusText ${WATCH_UNIT}`;
+    const said = await Promise.all(nodes.map(async ({ host }) => on(host, watch)));
+    const { host } = nodes[said.indexOf('armed\n')] ?? skip('no host has a watchdog');
+    const holder = nodes.find(({ runs }) => runs.includes(host))?.host ?? '';
+    const bootAndWatch = `cat /proc/sys/kernel/random/boot_id; ${watch}`;
+    const before = await on(host, bootAndWatch);
+    await hastack('lab', 'power', 'off', '--spec', SPEC, holder);
+    // Nothing is to happen: without an answer it would reset itself after a minute.
+    await sleep(90_000);
+    const after = await on(host, bootAndWatch);
+    say(await on(host, `journalctl --quiet --since -100s --unit ${WATCH_UNIT} --unit pacemaker_remote`));
+    await healthy();
+    expect(after).toBe(before);
+    expect((await json<Status>('status')).pacemaker?.fencing.last).toMatchObject({ host: holder });
   },
 );
