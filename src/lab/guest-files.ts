@@ -1,7 +1,7 @@
 // What is inside the guest image, besides kernel, busybox and dropbear: three shell scripts. Constant texts.
-//   init         devices, DHCP on every card, ssh, a shell on the serial console (ttyS0), power button
+//   init         devices, DHCP on every card, a shell on the serial console (ttyS0), power button
 //   udhcpc.sh    address, MTU and routes (also classless ones, RFC 3442) of a lease
-//   metadata.sh  keys, name and user data, from the config drive or from 169.254.169.254; asked until it answers
+//   metadata.sh  keys, name and user data, from the config drive or from 169.254.169.254; asked until it answers; then ssh
 // The image grows nothing and stores nothing: all of it runs from memory. Every step says a line on the console.
 // Manuals: busybox(1), dropbear(8); OpenStack Compute user guide, "Metadata".
 
@@ -46,10 +46,6 @@ for card in /sys/class/net/e*; do
   ip link set "$card" up
   udhcpc -i "$card" -b -t 5 -T 1 -A 2 -S -O mtu -O staticroutes -s /etc/udhcpc.sh >/dev/null 2>&1 &
 done
-(
-  dropbearkey -t ed25519 -f /etc/dropbear/host_key >/dev/null 2>&1
-  dropbear -s -r /etc/dropbear/host_key && say 'ssh listens'
-) &
 /etc/metadata.sh &
 acpid >/dev/null 2>&1
 while :; do
@@ -84,6 +80,7 @@ export const METADATA_SCRIPT = `#!/bin/sh
 say() { echo "guest: $* ($(cut -d' ' -f1 /proc/uptime) s)" >/dev/console; }
 into=/run/metadata
 mkdir -p "$into"
+dropbearkey -t ed25519 -f /etc/dropbear/host_key >/dev/null 2>&1
 from_drive() {
   for disk in /dev/sr0 /dev/vd[a-z] /dev/sd[a-z]; do
     [ -b "$disk" ] || continue
@@ -118,6 +115,8 @@ chmod 600 /root/.ssh/authorized_keys
 name=$(sed -n 's/.*"hostname": *"\\([A-Za-z0-9.-]*\\)".*/\\1/p' "$into/meta_data.json")
 [ -z "$name" ] || hostname "\${name%%.*}"
 say "metadata from $source, $(wc -l </root/.ssh/authorized_keys) keys"
+# Not before: whoever is refused for want of a key tries again and again, which takes all of an emulated processor.
+dropbear -s -r /etc/dropbear/host_key && say 'ssh listens'
 if [ "$(head -c 2 "$into/user_data" 2>/dev/null)" = '#!' ]; then
   chmod 700 "$into/user_data"
   "$into/user_data" >/dev/console 2>&1
