@@ -21,7 +21,7 @@ availability:
 services:
   ceph: { devices: { empty: true }, hosts: [ctl1] }
   glance: { store: ceph, hosts: [ctl1] }
-  horizon: false
+  horizon: { hosts: [ctl1] }
   etcd: { hosts: [ctl1] }
   haproxy: { hosts: [ctl1] }
   keepalived: { hosts: [ctl1] }
