@@ -15,6 +15,7 @@ import hostAggregates from './host-aggregates.ts';
 import hostServiceOff from './host-service-off.ts';
 import hostWithoutRoles from './host-without-roles.ts';
 import imageStore from './image-store.ts';
+import instanceHaHosts from './instance-ha-hosts.ts';
 import invalidName from './invalid-name.ts';
 import invalidRecipient from './invalid-recipient.ts';
 import ipv6Inside from './ipv6-inside.ts';
@@ -66,6 +67,7 @@ export const SPEC_RULES = [
   hostServiceOff,
   hostWithoutRoles,
   imageStore,
+  instanceHaHosts,
   invalidName,
   invalidRecipient,
   ipv6Inside,
@@ -118,6 +120,7 @@ export type SpecRuleFile =
   | 'host-service-off'
   | 'host-without-roles'
   | 'image-store'
+  | 'instance-ha-hosts'
   | 'invalid-name'
   | 'invalid-recipient'
   | 'ipv6-inside'

@@ -145,6 +145,17 @@ const SERVICES: readonly RuleCase[] = [
     says: /Instances of cmp1 do not run elsewhere/,
     follow: [['data: 10.2.0.21 }', 'data: 10.2.0.21 }, bmc: { kind: redfish, address: 10.9.0.21 }']],
   },
+  ...['nova', 'instance-ha'].map((service): RuleCase => ({
+    rule: 'instance-ha-hosts',
+    why: `a member of Pacemaker without ${service}`,
+    edits: [
+      ['  keystone: {', `  nova: true\n  instance-ha: true\n  keystone: {`],
+      [`${service}: true`, `${service}: { hosts: [ctl1, ctl2] }`],
+    ],
+    line: `${service}:`,
+    says: new RegExp(`needs ${service} on every member of Pacemaker; it is not on ctl3`),
+    follow: [['hosts: [ctl1, ctl2]', 'hosts: [ctl1, ctl2, ctl3]']],
+  })),
   {
     rule: 'reserve-room',
     why: 'one host for instances',
