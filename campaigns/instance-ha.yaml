@@ -19,7 +19,7 @@ hosts:
 availability:
   engine: pacemaker
 services:
-  ceph: { devices: { empty: true }, hosts: [ctl1] }
+  ceph: { devices: { empty: true }, hosts: [ctl1], monitors: [ctl1] }
   glance: { store: ceph, hosts: [ctl1] }
   horizon: { hosts: [ctl1] }
   etcd: { hosts: [ctl1] }

@@ -75,7 +75,6 @@ function checkScript(vip: Vip): KeepalivedNode {
 }
 
 function instance(ctx: HostContext, vip: Vip): KeepalivedNode {
-  const peers = ctx.cluster.hosts.filter(({ name }) => vip.hosts.includes(name) && name !== ctx.host.name);
   const bits = vip.address.includes(':') ? 128 : 32;
   return block(
     ['vrrp_instance', vip.name],
@@ -90,7 +89,7 @@ function instance(ctx: HostContext, vip: Vip): KeepalivedNode {
       line('unicast_src_ip', addressOn(ctx, ctx.host.name, vip.network)),
       block(
         ['unicast_peer'],
-        peers.map((host) => line(addressOn(ctx, host.name, vip.network))),
+        peersOf(ctx, vip).map((address) => line(address)),
       ),
       block(['virtual_ipaddress'], [line(`${vip.address}/${bits}`, 'dev', interfaceOn(ctx, vip.network))]),
       // A holder that lost any network its backends or clients are on is no use as a holder.
@@ -99,6 +98,12 @@ function instance(ctx: HostContext, vip: Vip): KeepalivedNode {
       ...['notify_backup', 'notify_fault', 'notify_stop'].map((event) => line(event, `${LEAVE_PATH} ${vip.address}`)),
     ],
   );
+}
+
+/** A host that has none tells the VIP, which is itself: else keepalived would tell every router of the network, by multicast. */
+function peersOf(ctx: HostContext, vip: Vip): readonly string[] {
+  const peers = ctx.cluster.hosts.filter(({ name }) => vip.hosts.includes(name) && name !== ctx.host.name);
+  return peers.length === 0 ? [vip.address] : peers.map(({ name }) => addressOn(ctx, name, vip.network));
 }
 
 /** keepalived follows the VIP's own interface without being told. */
