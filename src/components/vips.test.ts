@@ -15,8 +15,9 @@ const DESK = {
   routerId: 7,
   hosts: ['ctl2', 'ctl1', 'ctl3'],
 };
+const ALONE = { ...DESK, name: 'alone', address: '10.10.1.29', routerId: 8, hosts: ['ctl1'] };
 const cluster = cloudCluster({
-  vips: [...cloudCluster().vips, DESK],
+  vips: [...cloudCluster().vips, DESK, ALONE],
   services: { ...cloudCluster().services, horizon: { vip: 'desk' }, keystone: { vip: 'desk' } },
 });
 const deployed = clusterComponents(cluster, COMPONENTS);
@@ -44,6 +45,12 @@ describe('a service with a VIP of its own', () => {
     expect(proxy).toContain('bind 10.10.1.30:443 ssl crt haproxy-desk.pem');
     expect(proxy).not.toContain('bind 10.10.1.10:443');
     expect(fileOn('ctl1', '/etc/keepalived/keepalived.conf')).toMatch(/vrrp_instance desk \{[^}]*priority 240/);
+  });
+
+  it('sends nothing into the network where one host alone may hold it', () => {
+    expect(fileOn('ctl1', '/etc/keepalived/keepalived.conf')).toMatch(
+      /vrrp_instance alone \{[^}]*unicast_peer \{\s*10\.10\.1\.29\s*\}/,
+    );
   });
 });
 
