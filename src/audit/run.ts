@@ -94,15 +94,13 @@ interface Telling {
 
 function findingOf(estate: Estate, { rule, head }: Telling, { at, host, message, write, patch }: Hit): AuditFinding {
   const file = estate.at(at.file);
-  return Object.assign(new Fingerprint({ rule: rule.id, file, at, host }), {
-    ...head,
-    message,
-    at,
-    ...(host === undefined ? {} : { host }),
-    remediation: remediationOf(rule, write),
-    ...(write === undefined ? {} : { write }),
-    ...(patch === undefined ? {} : { patch: file?.view(isOfWindows) === true ? withReturns(patch) : patch }),
-  });
+  // One after the other: a spread of them would have a shape of its own for each finding, and take four times as long.
+  const found = Object.assign(new Fingerprint({ rule: rule.id, file, at, host }), head, { message, at });
+  if (host !== undefined) Object.assign(found, { host });
+  const finding = Object.assign(found, { remediation: remediationOf(rule, write) });
+  if (write !== undefined) Object.assign(finding, { write });
+  if (patch === undefined) return finding;
+  return Object.assign(finding, { patch: file?.view(isOfWindows) === true ? withReturns(patch) : patch });
 }
 
 interface Fingered {

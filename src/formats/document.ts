@@ -5,6 +5,7 @@
 // UTF-16 units, as editors count them.
 import type { OptionTable, Scalar } from './config-tree.ts';
 
+/** Spread it last into what a reader makes for each line. Spread first, V8 gives each a shape of its own, and all rules read slowly. */
 export interface Place {
   readonly line: number;
   readonly column: number;

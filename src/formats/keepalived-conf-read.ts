@@ -129,9 +129,9 @@ function readTokens(
     const [first] = words;
     if (first === undefined) return undefined;
     const made = {
-      ...line.placeOf(first.offset),
       words: words.map(({ text }) => text),
       wordsAt: words.map(({ offset }) => line.placeOf(offset)),
+      ...line.placeOf(first.offset),
       ...(line.condition === undefined ? {} : { condition: line.condition }),
     };
     words = [];
@@ -171,7 +171,7 @@ function flush(state: State): void {
 function openBlock(state: State, place: Place): void {
   const statement = state.pending ?? { ...place, words: [], wordsAt: [] };
   state.pending = undefined;
-  if (state.open.length < DEEPEST) state.open.push({ ...statement, block: [] });
+  if (state.open.length < DEEPEST) state.open.push({ block: [], ...statement });
   else if (state.tooDeep++ === 0) state.problems.add(place, `blocks nested deeper than ${DEEPEST}`);
 }
 

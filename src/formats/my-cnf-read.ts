@@ -70,14 +70,14 @@ function readInclude({ includes, problems }: State, line: TextLine, start: numbe
     problems.add(placeIn(line, start), 'expected `!include FILE` or `!includedir DIRECTORY`');
     return;
   }
-  includes.push({ ...placeIn(line, start), kind: match[1] === 'include' ? 'include' : 'includedir', path });
+  includes.push({ kind: match[1] === 'include' ? 'include' : 'includedir', path, ...placeIn(line, start) });
 }
 
 function beginGroup({ sections, problems }: State, line: TextLine, { text, start }: Part): void {
   const close = text.indexOf(']');
   if (close < 0) problems.add(placeIn(line, start), 'a group must end with ]');
   const name = text.slice(1, close < 0 ? undefined : close).trimEnd();
-  sections.push({ ...placeIn(line, start), name, options: [] });
+  sections.push({ name, options: [], ...placeIn(line, start) });
 }
 
 function readOption({ sections, problems }: State, line: TextLine, start: number): void {
@@ -92,11 +92,11 @@ function readOption({ sections, problems }: State, line: TextLine, start: number
   } else if (key.text === '') {
     problems.add(place, 'a value without a name');
   } else if (!hasValue) {
-    section.options.push({ ...place, key: key.text, value: '', valueAt: placeIn(line, end), bare: true });
+    section.options.push({ key: key.text, value: '', valueAt: placeIn(line, end), bare: true, ...place });
   } else {
     const value = trimmedPart(line.text, { from: equals + 1, to: end });
     const valueAt = placeIn(line, value.text === '' ? equals + 1 : value.start);
-    section.options.push({ ...place, key: key.text, value: unescaped(unquoted(value.text)), valueAt });
+    section.options.push({ key: key.text, value: unescaped(unquoted(value.text)), valueAt, ...place });
   }
 }
 

@@ -66,7 +66,7 @@ function beginSection(state: State, line: TextLine, text: string): void {
   const name = text.slice(1, closed ? -1 : undefined);
   if (!closed) state.problems.add(placeIn(line, 0), 'a section must end with ]');
   else if (name === '') state.problems.add(placeIn(line, 0), 'a section without a name');
-  state.sections.push({ ...placeIn(line, 0), name, options: [] });
+  state.sections.push({ name, options: [], ...placeIn(line, 0) });
 }
 
 function beginOption(state: State, line: TextLine): void {
@@ -79,7 +79,7 @@ function beginOption(state: State, line: TextLine): void {
   else {
     const value = trimmedBy(line.text, { from: separator + 1 }, isPythonSpace);
     const valueAt = placeIn(line, value.text === '' ? separator + 1 : value.start);
-    state.option = { ...place, key: key.text, valueAt, lines: [unquoted(value.text)] };
+    state.option = { key: key.text, valueAt, lines: [unquoted(value.text)], ...place };
   }
 }
 
@@ -87,7 +87,7 @@ function endOption(state: State): void {
   const { option } = state;
   if (option === undefined) return;
   const { lines, ...rest } = option;
-  state.sections.at(-1)?.options.push({ ...rest, value: lines.join('\n') });
+  state.sections.at(-1)?.options.push({ value: lines.join('\n'), ...rest });
   state.option = undefined;
 }
 

@@ -53,7 +53,8 @@ function bindsOf(proxy: Proxy): readonly Bind[] {
   return linesOf(proxy.section, 'bind').flatMap((line) =>
     (line.words[1]?.text ?? '').split(',').flatMap((text) => {
       const found = addressOf(text);
-      return found === undefined || line.words[1]?.expands === true ? [] : [{ ...found, proxy, line }];
+      if (found === undefined || line.words[1]?.expands === true) return [];
+      return [{ address: found.address, port: found.port, proxy, line }];
     }),
   );
 }

@@ -65,11 +65,12 @@ function allProxies(estate: Estate): readonly Proxy[] {
   });
 }
 
-function proxyOf(from: Pick<Proxy, 'file' | 'section' | 'defaults' | 'whole' | 'process'>): Proxy {
+/** Each field by its name: of a spread with more fields V8 makes objects of a shape each, which every rule then reads slowly. */
+function proxyOf({ file, section, defaults, whole, process }: Omit<Proxy, 'name' | 'servers' | 'serves'>): Proxy {
   const servers: Server[] = [];
-  const name = from.section.name ?? '';
+  const name = section.name ?? '';
   const serves = { api: false, galera: false, rabbit: false, memcached: false };
-  const proxy: Proxy = { ...from, name, servers, serves };
+  const proxy: Proxy = { file, section, defaults, whole, process, name, servers, serves };
   for (const server of readServers(proxy)) servers.push(server);
   return Object.assign(proxy, { serves: servedBy(proxy) });
 }

@@ -37,11 +37,13 @@ export function setting(node: PlacedNode | undefined, key: string): PlacedNode |
 
 type Statements = ReadonlyMap<string, readonly PlacedNode[]>;
 
-/** Rules ask each block for a hundred statements. */
+/** Rules ask each block for a hundred statements. A short one is read sooner than its index is found. */
+const SHORT = 16;
 const indexes = new WeakMap<PlacedNode, Statements>();
 
 function statements(node: PlacedNode | undefined, key: string): readonly PlacedNode[] {
   if (node?.block === undefined) return [];
+  if (node.block.length <= SHORT) return node.block.filter(({ words }) => words[0] === key);
   const index: Statements = indexes.get(node) ?? grouped(node.block, ({ words }) => words[0] ?? '');
   indexes.set(node, index);
   return index.get(key) ?? [];
