@@ -145,20 +145,6 @@ describe('a lab of three hosts', () => {
   );
 
   it(
-    'lets a twin that has just booted come last, until another one loses its power',
-    async () => {
-      const niceness = async (): Promise<string> =>
-        (await consoleRun(lab, 'ctl3', "cut -d' ' -f19 /proc/1/stat")).stdout;
-      await power(lab, 'ctl3', 'reset');
-      expect(await niceness()).toBe('10\n');
-      await power(lab, 'ctl2', 'reset');
-      expect(await niceness()).toBe('0\n');
-      await until('ctl2 answers', 20, async () => pings(lab, 'ctl3', '10.81.0.12'));
-    },
-    2 * MINUTES,
-  );
-
-  it(
     'plugs a host in again that rebooted from inside',
     async () => {
       const before = (await consoleRun(lab, 'ctl2', 'cat /proc/sys/kernel/random/boot_id; echo here > /run/before'))

@@ -1,4 +1,4 @@
-// The quorum device of a cluster with four members: when it is asked for, and what is deployed for it.
+// Rules about fencing, instance HA and the quorum device; and what is deployed for the device of four members.
 import { expect, it } from 'vitest';
 import { COMPONENTS } from '../../../src/components/registry.gen.ts';
 import { clusterComponents, desiredState } from '../../../src/phases/desired.ts';
@@ -14,6 +14,56 @@ const TIE = ['availability:', `${TIE1}\navailability:`] as const;
 const DEVICE = ['  keystone: {', '  qdevice: true\n  keystone: {'] as const;
 
 const CASES: readonly RuleCase[] = [
+  {
+    rule: 'no-fencing',
+    why: 'a host without a board',
+    edits: [
+      ['  tiers:', '  engine: pacemaker\n  tiers:'],
+      [', bmc: { kind: redfish, address: 10.9.0.12 }', ''],
+    ],
+    line: 'ctl2:',
+    says: /cannot switch ctl2 off/,
+    follow: [['data: 10.2.0.12 }', 'data: 10.2.0.12 }, bmc: { kind: redfish, address: 10.9.0.12 }']],
+  },
+  {
+    rule: 'no-fencing',
+    why: 'instances of a host without a board',
+    edits: [
+      ['  keystone: {', '  instance-ha: true\n  keystone: {'],
+      [
+        'availability:',
+        '  cmp1: { roles: [compute], domains: { rack: r1, power: a }, addresses: { management: 10.1.0.21, data: 10.2.0.21 } }\navailability:',
+      ],
+    ],
+    line: 'cmp1:',
+    says: /Instances of cmp1 do not run elsewhere/,
+    follow: [['data: 10.2.0.21 }', 'data: 10.2.0.21 }, bmc: { kind: redfish, address: 10.9.0.21 }']],
+  },
+  ...['nova', 'instance-ha'].map((service): RuleCase => ({
+    rule: 'instance-ha-hosts',
+    why: `a member of Pacemaker without ${service}`,
+    edits: [
+      ['  keystone: {', `  nova: true\n  instance-ha: true\n  keystone: {`],
+      [`${service}: true`, `${service}: { hosts: [ctl1, ctl2] }`],
+    ],
+    line: `${service}:`,
+    says: new RegExp(`needs ${service} on every member of Pacemaker; it is not on ctl3`),
+    follow: [['hosts: [ctl1, ctl2]', 'hosts: [ctl1, ctl2, ctl3]']],
+  })),
+  {
+    rule: 'reserve-room',
+    why: 'one host for instances',
+    edits: [
+      ['  keystone: {', '  instance-ha: true\n  keystone: {'],
+      [
+        'availability:',
+        '  cmp1: { roles: [compute], domains: { rack: r1, power: a }, addresses: { management: 10.1.0.21, data: 10.2.0.21 }, bmc: { kind: redfish, address: 10.9.0.21 } }\navailability:',
+      ],
+    ],
+    line: 'instance-ha:',
+    says: /nowhere else to run .* the only compute host/,
+    follow: [['instance-ha: true', 'instance-ha: false']],
+  },
   {
     rule: 'quorum-device',
     why: 'four members without one',
