@@ -30,7 +30,7 @@ const PARTS = [
     name: 'real',
     command: vitest(
       'real',
-      ['install', 'lab', 'openssh', 'way-in'].map((name) => `test/real/${name}.test.ts`),
+      ['install', 'lab', 'lab-yielding', 'openssh', 'way-in'].map((name) => `test/real/${name}.test.ts`),
     ),
     minutes: 20,
     report: true,
