@@ -30,7 +30,7 @@ it.skipIf(TWINS === undefined)(
     const onAll = async (script: string) => void (await Promise.all(members.map(async ({ host }) => on(host, script))));
     onTestFinished(async () => onAll(`mv ${AGENT}.real ${AGENT}`));
     await onAll(`cp --no-clobber ${AGENT} ${AGENT}.real; ${sh`printf %s ${LIAR}`} >${AGENT}`);
-    const [drill] = (await json<DrillReport>('drill', '--yes', 'compute-cut-off')).drills;
+    const [drill] = (await json<DrillReport>('drill', '--yes', SPEC, 'compute-cut-off')).drills;
     say(`${drill?.verdict}: ${drill?.reason}`);
     expect(drill).toMatchObject({ verdict: 'fail', reason: expect.stringContaining('ran on two hosts at a time') });
   },

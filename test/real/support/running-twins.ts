@@ -11,9 +11,9 @@ export async function hastack(...words: readonly string[]): Promise<string> {
   return (await run(HASTACK, words, { maxBuffer: 64 * 1024 * 1024 })).stdout;
 }
 
-/** Exit status 1 is a verdict, and comes with its document. */
+/** The spec comes last unless it is among the words. Exit status 1 is a verdict, and comes with its document. */
 export async function json<T>(...words: readonly string[]): Promise<T> {
-  const text = await hastack(...words, '--lab', '--json', SPEC).catch(
+  const text = await hastack(...words, '--lab', '--json', ...(words.includes(SPEC) ? [] : [SPEC])).catch(
     (error: Error & { readonly code: number; readonly stdout: string }) => {
       if (error.code === 1) return error.stdout;
       throw error;
