@@ -137,6 +137,19 @@ systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-wa
     });
   });
 
+  it('goes on with half of its members and a quorum device, and resets the other half', async ({ skip }) => {
+    if (!(await on(stays, 'corosync-quorumtool -s')).includes('Qdevice')) skip('there is no quorum device');
+    const members = (await overview()).nodes.filter(({ runs }) => runs.includes('memcached')).map(({ host }) => host);
+    // Of campaigns/pacemaker-four.yaml these leave Galera and RabbitMQ their majorities.
+    const half = [members[0] ?? '', members.at(-1) ?? ''];
+    await Promise.all(half.map(async (host) => hastack('lab', 'power', 'off', '--spec', SPEC, host)));
+    // Without a majority nobody would switch them on.
+    await healthy();
+    const fenced = await on(members[1] ?? '', "stonith_admin --history '*' --verbose");
+    say(fenced);
+    for (const host of half) expect(fenced).toContain(`reboot of ${host} successful`);
+  });
+
   it.skipIf(REBOOT === undefined)(
     'starts every service itself after a reboot of all hosts in turn, and fences none of them',
     { timeout: 45 * MINUTES },

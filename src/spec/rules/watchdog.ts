@@ -23,7 +23,7 @@ function hitOf(cluster: Cluster, host: Host): Hit {
     ...place,
     severity: 'info',
     impact: 'Its instances end with it, although nothing is wrong with the host.',
-    message: `${host.name} resets itself when the control hosts have no majority for a minute. This version has rehearsed it only in part.`,
+    message: `${host.name} resets itself when the control hosts have no majority for a minute.`,
     remediation: 'Nothing, if its board loses its power with the host. Else remove the line.',
   };
 }
