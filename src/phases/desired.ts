@@ -91,12 +91,19 @@ function desiredStep(input: ContextInput, { hosts }: Deployed, step: ComponentSt
     case 'one':
       return {
         on: 'one',
-        candidates: hosts.map((host) => host.name),
+        candidates: databaseFirst(input, hosts),
         resources: step.resources(clusterContext(input)),
       };
     case 'members':
       return { on: 'members', group: step.group(clusterContext(input)) };
   }
+}
+
+/** Services are set up through the database of their host, which need not be on all of their hosts. */
+function databaseFirst({ deployed }: ContextInput, hosts: Deployed['hosts']): readonly string[] {
+  const members = deployed.find(({ component }) => component.id === 'galera')?.hosts ?? [];
+  const isMember = (host: string): number => Number(members.some(({ name }) => name === host));
+  return hosts.map(({ name }) => name).toSorted((a, b) => isMember(b) - isMember(a));
 }
 
 /** Stable: a component comes as early as the registry has it and its `after` allow. */
