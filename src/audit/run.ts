@@ -94,7 +94,7 @@ interface Telling {
 
 function findingOf(estate: Estate, { rule, head }: Telling, { at, host, message, write, patch }: Hit): AuditFinding {
   const file = estate.at(at.file);
-  // One after the other: a spread of them would have a shape of its own for each finding, and take four times as long.
+  // One after the other: a spread of them would have a shape of its own for each finding, which is slow to make and to read.
   const found = Object.assign(new Fingerprint({ rule: rule.id, file, at, host }), head, { message, at });
   if (host !== undefined) Object.assign(found, { host });
   const finding = Object.assign(found, { remediation: remediationOf(rule, write) });

@@ -1,5 +1,5 @@
 // A twin that has just booted comes last for the processors (start-script.ts). That ends when another one loses its power: it may
-// have to do the work of that one. Instances that were started on it meanwhile took three times as long to boot.
+// have to do the work of that one. Instances that it starts would come last too.
 import { readdir } from 'node:fs/promises';
 import { getPriority, setPriority } from 'node:os';
 import { cgroupProcesses } from './cgroup.ts';

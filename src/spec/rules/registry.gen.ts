@@ -4,6 +4,7 @@ import alertsUnheard from './alerts-unheard.ts';
 import bmcSystem from './bmc-system.ts';
 import cephStorage from './ceph-storage.ts';
 import certificateWithoutKey from './certificate-without-key.ts';
+import databaseElsewhere from './database-elsewhere.ts';
 import domainSpelling from './domain-spelling.ts';
 import duplicateAddress from './duplicate-address.ts';
 import duplicateBmc from './duplicate-bmc.ts';
@@ -56,6 +57,7 @@ export const SPEC_RULES = [
   bmcSystem,
   cephStorage,
   certificateWithoutKey,
+  databaseElsewhere,
   domainSpelling,
   duplicateAddress,
   duplicateBmc,
@@ -109,6 +111,7 @@ export type SpecRuleFile =
   | 'bmc-system'
   | 'ceph-storage'
   | 'certificate-without-key'
+  | 'database-elsewhere'
   | 'domain-spelling'
   | 'duplicate-address'
   | 'duplicate-bmc'

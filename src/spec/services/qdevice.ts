@@ -4,5 +4,4 @@ import { service } from './service.ts';
 export default service({
   title: 'Corosync quorum device',
   runsOn: ['arbiter'],
-  notRehearsed: true,
 });

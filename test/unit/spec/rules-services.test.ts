@@ -35,6 +35,14 @@ const SERVICES: readonly RuleCase[] = [
     follow: [['address: 10.1.0.10', 'address: 10.1.0.10, name: cloud.example.org']],
   },
   {
+    rule: 'database-elsewhere',
+    why: 'Keystone on none of the hosts of Galera',
+    edits: [['  keystone: {', '  galera: { hosts: [ctl3] }\n  keystone: { hosts: [ctl1, ctl2],']],
+    line: 'galera:',
+    says: /sets keystone up only on a host that has the database; that is on ctl3/,
+    follow: [['hosts: [ctl3]', 'hosts: [ctl1, ctl2, ctl3]']],
+  },
+  {
     rule: 'standby-without-mirror',
     why: 'two of them without the same data',
     edits: [['  keystone: {', '  rabbitmq: { mode: active-standby }\n  keystone: {']],

@@ -1,0 +1,31 @@
+// A service is set up through the socket of the database on one of its hosts: so one of them has to be a member of Galera.
+import { listed } from '../../lib/text.ts';
+import { membersOf, specRule } from './rule.ts';
+
+const WITH_TABLES = ['keystone', 'glance', 'placement', 'nova', 'neutron', 'cinder', 'heat'] as const;
+
+export default specRule({
+  id: 'spec.database-elsewhere',
+  severity: 'critical',
+  impact: 'The deployment would stop half-way, when the tables are to be made.',
+  source: 'what this version can deploy',
+  reads: ['hosts', 'services', 'preset'],
+  check: ({ cluster, deployable }) => {
+    const members = membersOf(cluster, 'galera') ?? [];
+    if (!deployable || members.length === 0) return [];
+    const apart = WITH_TABLES.filter((service) => {
+      const hosts = membersOf(cluster, service) ?? [];
+      return hosts.length > 0 && !hosts.some((host) => members.includes(host));
+    });
+    if (apart.length === 0) return [];
+    return [
+      {
+        path: ['services', 'galera'],
+        on: 'key',
+        message: `This version sets ${listed(apart)} up only on a host that has the database; that is on ${listed(members)}.`,
+        remediation:
+          'Let Galera run on a control host too: give one the role database, or name it in galera: { hosts: [...] }.',
+      },
+    ];
+  },
+});
