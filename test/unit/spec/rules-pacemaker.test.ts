@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { COMPONENTS } from '../../../src/components/registry.gen.ts';
 import { clusterComponents, desiredState } from '../../../src/phases/desired.ts';
-import { checkSpec, requireCluster } from '../../../src/spec/check.ts';
+import { checkSpec, requireCluster, requirePlanned } from '../../../src/spec/check.ts';
 import { fakeIdentity } from '../../support/fake-identity.ts';
 import { CTL4, GOOD, expectFound, expectMended } from '../../support/spec-rules.ts';
 import type { RuleCase } from '../../support/spec-rules.ts';
@@ -106,4 +106,14 @@ it('every member asks the arbiter for its vote', () => {
   expect(on('tie1')).toContain('unit:corosync-qnetd');
   expect(on('ctl4')).toContain('unit:corosync-qdevice');
   expect(on('ctl4')).toContain('host: 10.2.0.15');
+});
+
+it('simulates what it refuses to deploy for the places of its services', () => {
+  const places = '  instance-ha: true\n  nova: { hosts: [ctl1] }\n  galera: { hosts: [ctl3] }\n  keystone: {';
+  const check = checkSpec(GOOD.replace('  keystone: {', places), 'apart.yaml');
+  expect(check.findings.map(({ rule }) => rule)).toEqual(
+    expect.arrayContaining(['spec.database-elsewhere', 'spec.instance-ha-hosts']),
+  );
+  expect(() => requireCluster(check)).toThrow(/apart\.yaml/);
+  expect(requirePlanned(check).services['nova']).toMatchObject({ hosts: ['ctl1'] });
 });
