@@ -18,13 +18,15 @@ export default specRule({
       return hosts.length > 0 && !hosts.some((host) => members.includes(host));
     });
     if (apart.length === 0) return [];
+    const theirs = [...new Set(apart.flatMap((service) => membersOf(cluster, service) ?? []))];
+    // An even number would be refused next.
+    const wanted = theirs.length % 2 === 0 ? [...theirs, ...members.slice(0, 1)] : theirs;
     return [
       {
         path: ['services', 'galera'],
         on: 'key',
         message: `This version sets ${listed(apart)} up only on a host that has the database; that is on ${listed(members)}.`,
-        remediation:
-          'Let Galera run on a control host too: give one the role database, or name it in galera: { hosts: [...] }.',
+        remediation: `Write services: { galera: { hosts: [${wanted.join(', ')}] } }.`,
       },
     ];
   },
