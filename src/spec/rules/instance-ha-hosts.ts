@@ -1,5 +1,6 @@
 // Instance HA acts on the member of Pacemaker that decides, which may be any, and logs in as the Nova of that host.
 import { listed } from '../../lib/text.ts';
+import { hostsWithRole } from '../../model/cluster.ts';
 import { membersOf, specRule } from './rule.ts';
 import type { Hit } from './rule.ts';
 
@@ -13,7 +14,8 @@ export default specRule({
     const members = membersOf(cluster, 'pacemaker') ?? [];
     if (!('instance-ha' in cluster.services)) return [];
     return ['instance-ha', 'nova'].flatMap((service): readonly Hit[] => {
-      const hosts = membersOf(cluster, service) ?? members;
+      // Without compute hosts Nova is left out, and nothing misses it.
+      const hosts = membersOf(cluster, service) ?? (hostsWithRole(cluster, 'compute').length > 0 ? [] : members);
       const without = members.filter((member) => !hosts.includes(member));
       if (without.length === 0) return [];
       return [

@@ -51,6 +51,17 @@ const CASES: readonly RuleCase[] = [
     follow: [['hosts: [ctl1, ctl2]', 'hosts: [ctl1, ctl2, ctl3]']],
   })),
   {
+    rule: 'instance-ha-hosts',
+    why: 'compute hosts and no Nova',
+    edits: [
+      ['  keystone: {', '  nova: false\n  instance-ha: true\n  keystone: {'],
+      ['ctl3: { roles: [control', 'ctl3: { roles: [compute, control'],
+    ],
+    line: 'nova:',
+    says: /needs nova on every member of Pacemaker; it is not on ctl1, ctl2 and ctl3/,
+    follow: [['nova: false', 'nova: { hosts: [ctl1, ctl2, ctl3] }']],
+  },
+  {
     rule: 'reserve-room',
     why: 'one host for instances',
     edits: [
