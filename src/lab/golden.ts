@@ -51,7 +51,7 @@ const BUILD_SECONDS = 3600;
 const WAIT_SECONDS = 3600;
 
 export interface Build {
-  readonly stage: 'base' | 'golden' | 'guest' | 'kernel';
+  readonly stage: 'base' | 'golden' | 'disk' | 'guest' | 'kernel';
   readonly final: string;
   readonly script: string;
   readonly parameters: readonly string[];
@@ -138,6 +138,7 @@ async function keyringFile(directory: string, apt: AptOptions): Promise<string |
 const DOES: Readonly<Record<Build['stage'], string>> = {
   base: 'installing Debian 13',
   golden: 'installing the packages of the deployment',
+  disk: 'copying the image to a disk, for twins with a kernel of their own',
   guest: 'making the image of instances',
   kernel: 'compiling the kernel of twins that have their own: once, for some minutes',
 };

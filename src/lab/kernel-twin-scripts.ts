@@ -1,5 +1,5 @@
 // The shell scripts of a twin with a kernel of its own. Constant texts. `enter` runs on this machine, the others in the twin:
-//   init     on the image, which is the machine's directory and read-only: lays the twin's disk over it, names the cards
+//   init     on the image as a directory of the machine: lays the twin's disk over the image as a disk, names the cards
 //   console  starts the out-of-band console, then systemd
 //   serve    the console itself: ssh on a card of its own, in namespaces of its own
 // Manuals: switch_root(8), unshare(1), sshd_config(5).
@@ -36,7 +36,8 @@ while read -r card name; do [ "$card" = "$name" ] || ip link set dev "$card" nam
 mount -o noatime /dev/ubda /mnt
 rm -rf /mnt/work
 mkdir /mnt/work
-mount -t overlay hastack-twin -o lowerdir=/,upperdir=/mnt/upper,workdir=/mnt/work /media
+mount -o ro /dev/ubdc /srv
+mount -t overlay hastack-twin -o lowerdir=/srv,upperdir=/mnt/upper,workdir=/mnt/work /media
 mkdir -p /media/usr/lib/modules
 mount --bind /run/kernel/modules/lib/modules /media/usr/lib/modules
 mount -t tmpfs -o mode=0755,nosuid,nodev tmpfs /media/run

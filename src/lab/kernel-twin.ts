@@ -52,6 +52,7 @@ export async function writeBootFiles(lab: Lab, twin: Twin, nics: readonly Nic[])
     // What is mounted there.
     disk: '',
     spare: '',
+    image: '',
   };
   for (const [name, content] of Object.entries(files)) {
     await writeFile(join(boot, name), content);
@@ -75,7 +76,7 @@ export function kernelProgram(twin: Twin, nics: readonly Nic[], { memoryMiB, pro
   const root = ['root=/dev/root', 'rootfstype=hostfs', 'rootflags=/', 'ro', 'init=/run/init'];
   const consoles = ['con=null', 'con0=null,fd:1', 'console=tty0', 'quiet', 'systemd.show_status=yes'];
   const masks = MASKED.map((unit) => `systemd.mask=${unit}`);
-  const disks = ['ubd0=/run/disk', 'ubd1=/run/spare'];
+  const disks = ['ubd0=/run/disk', 'ubd1=/run/spare', 'ubd2r=/run/image'];
   const parameters = [`mem=${memoryMiB}M`, 'seccomp=auto', ...root, ...disks, ...cards, ...consoles, ...masks];
   return [...isolated, 'sh', '-eu', '-c', ENTER_SCRIPT, 'enter', twin.paths.merged, String(processor), ...parameters];
 }

@@ -79,8 +79,8 @@ ${RUN}`;
  * process that sees the image, read-only, and this: nothing else of the machine.
  */
 export const START_KERNEL = `${BEGIN}
-boot=$1 merged=$2 lower=$3 kernel=$4 memory_mib=$5 disk=$6 spare=$7
-shift 7
+boot=$1 merged=$2 lower=$3 kernel=$4 memory_mib=$5 disk=$6 spare=$7 image=$8
+shift 8
 case $lower in
   *:*) mount -t overlay hastack-twin -o "lowerdir=$lower" "$merged" ;;
   *) mount --bind "$lower" "$merged"; mount -o remount,bind,ro "$merged" ;;
@@ -96,4 +96,5 @@ mount --bind "$boot" "$merged/run"
 mount --bind "$kernel" "$merged/run/kernel"
 mount --bind "$disk" "$merged/run/disk"
 mount --bind "$spare" "$merged/run/spare"
+mount --bind -o ro "$image" "$merged/run/image"
 ${RUN}`;

@@ -12,6 +12,7 @@ import { cgroupProcesses, createTwinCgroup, removeCgroup } from './cgroup.ts';
 import { command, lastLines, launch } from './command.ts';
 import { type Lab, type Twin, readJson, requireUp } from './context.ts';
 import { cutLinks, readFaults } from './fault-state.ts';
+import { rootDisk } from './kernel-root.ts';
 import { consoleLink, kernelProgram, writeBootFiles } from './kernel-twin.ts';
 import { plugsOf } from './delay.ts';
 import { batch, inLab, links } from './namespace.ts';
@@ -79,7 +80,7 @@ async function kernelStart(
     `link set dev ${console} up`,
     `address add fe80::1/64 dev ${console} nodad`,
   ]);
-  const root = [boot, merged, layers.join(':'), kernel, String(memoryMiB), disk, spare];
+  const root = [boot, merged, layers.join(':'), kernel, String(memoryMiB), disk, spare, await rootDisk(lab, layers)];
   const place = lab.cluster.hosts.findIndex(({ name }) => name === twin.host.name);
   const program = kernelProgram(twin, nics, { memoryMiB, processor: place % availableParallelism() });
   return { script: START_KERNEL, parameters: [...root, ...program] };
@@ -104,6 +105,8 @@ function nspawnParameters(lab: Lab, twin: Twin, nics: readonly Nic[]): readonly 
     ...(virtualization ? ['--bind=/dev/net/tun'] : []),
     '--drop-capability=CAP_SYS_TIME,CAP_SYS_MODULE',
     ...nics.map((nic) => `--network-veth-extra=${nic.link}:${nic.interface}`),
+    // The image has NFS for twins with a kernel of their own.
+    'systemd.mask=run-rpc_pipefs.mount',
   ];
 }
 

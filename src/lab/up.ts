@@ -12,6 +12,7 @@ import { makeBmcSecrets } from './bmc.ts';
 import { applyFaults } from './faults.ts';
 import { guestImage } from './guest-image.ts';
 import { twinKernel } from './kernel.ts';
+import { rootDisk } from './kernel-root.ts';
 import { checkTunnels } from './kernel-twin.ts';
 import { startPackageCache } from './package-cache.ts';
 import { withTwinLock } from './power.ts';
@@ -71,6 +72,7 @@ async function up(opened: Lab, options: LabUpOptions): Promise<Lab> {
   const { ownKernel = [] } = options;
   if (ownKernel.length > 0) checkTunnels();
   const kernel = ownKernel.length === 0 ? undefined : await twinKernel(lab, options.proxy);
+  if (ownKernel.length > 0) await rootDisk(lab, image.layers);
   await removeTwins(opened, options.cluster);
   const authorizedKey = await labKey(lab);
   const heldUnits = options.bare === true ? [] : (options.heldUnits ?? []);
