@@ -61,7 +61,7 @@ function group(ctx: ClusterContext): MemberGroup {
     hosts: members.map((host) => host.name),
     kind: 'stateless',
     units: ['unit:memcached'],
-    startTimeout: 30,
+    startTimeout: 90,
     read: (host) => ({ text: `${versionScript(addressOf(host))} || echo 'does not answer'`, timeout: 10 }),
     parse: (_host, output) => ({ trace: false, running: output.startsWith('VERSION'), detail: output.trim() }),
   };

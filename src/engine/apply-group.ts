@@ -133,7 +133,7 @@ async function form(
   await onAll(run, over.hosts, (host) => runScript(run, host, mark));
   await onAll(run, over.hosts, async (host) => {
     await prepareUnits(run, host, over.unitsOn(host));
-    if (steps === undefined) await startUnits(run, host, over.unitsOn(host));
+    if (steps === undefined) await startUnits(run, place, { host, units: over.unitsOn(host) });
   });
   await runSteps(run, place, steps ?? []);
   await onAll(run, over.hosts, async (host) => {
@@ -147,8 +147,9 @@ async function join(run: ApplyRun, place: GroupPlace, on: OnHost): Promise<void>
   const steps = place.group.join?.(host);
   await prepareUnits(run, host, units);
   if (steps !== undefined) await runSteps(run, place, steps);
-  else if (units.some(({ difference }) => difference !== undefined)) await startUnits(run, host, units);
-  else if (!(await comesByItself(run, place, host))) await startUnits(run, host, units.map(asRestart));
+  else if (units.some(({ difference }) => difference !== undefined)) await startUnits(run, place, on);
+  else if (!(await comesByItself(run, place, host)))
+    await startUnits(run, place, { host, units: units.map(asRestart) });
   await waitHealthy(run, place, host);
   // Steps of the group start what does not run. What was on its way with an older configuration is restarted next.
   const before = units.filter(({ difference }) => steps === undefined || difference?.action !== 'restart');
@@ -182,7 +183,7 @@ async function restart(run: ApplyRun, place: GroupPlace, on: OnHost): Promise<vo
   await prepareUnits(run, host, units);
   if (steps === undefined) {
     run.context.emit({ event: 'member-step', host, group: group.id, does: `restart ${group.id}` });
-    await startUnits(run, host, units);
+    await startUnits(run, place, on);
   } else await runSteps(run, place, steps);
   await waitHealthy(run, place, host);
   if (drain.length > 0) await undrain(run, place, host);
@@ -204,11 +205,10 @@ async function adjust(run: ApplyRun, place: GroupPlace, on: OnHost): Promise<voi
   const { host, units } = on;
   await prepareUnits(run, host, units);
   const rest = await readUnits(run, host, units);
-  await startUnits(
-    run,
+  await startUnits(run, place, {
     host,
-    rest.filter(({ difference }) => difference !== undefined && difference.action !== 'restart'),
-  );
+    units: rest.filter(({ difference }) => difference !== undefined && difference.action !== 'restart'),
+  });
   await reportAdjusted(run, place, on);
 }
 

@@ -56,9 +56,14 @@ export async function prepareUnits(run: ApplyRun, host: string, units: readonly 
   await applyUnits(run, host, { units, does: 'enabling', desiredOf: (unit) => unit.resource.desired });
 }
 
-/** Starts, reloads or restarts by the unit kind itself. */
-export async function startUnits(run: ApplyRun, host: string, units: readonly Assessment[]): Promise<void> {
-  await applyUnits(run, host, { units, does: 'starting', desiredOf: (unit) => fullDesired(unit.resource) });
+/** Starts, reloads or restarts by the unit kind itself. A unit has as long for it as its group, unless it says otherwise. */
+export async function startUnits(
+  run: ApplyRun,
+  { group: { startTimeout } }: GroupPlace,
+  { host, units }: { readonly host: string; readonly units: readonly Assessment[] },
+): Promise<void> {
+  const desiredOf = ({ resource }: Assessment): unknown => ({ startTimeout, ...(fullDesired(resource) as object) });
+  await applyUnits(run, host, { units, does: 'starting', desiredOf });
 }
 
 export async function waitHealthy(
