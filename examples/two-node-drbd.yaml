@@ -28,7 +28,7 @@ vips:
 hosts:
   srv1: { roles: [control, network, compute, storage], domains: { rack: r1, power: a }, addresses: { management: 10.10.1.11, data: 10.10.10.11 }, bmc: { kind: redfish, address: 10.10.9.11 } }
   srv2: { roles: [control, network, compute, storage], domains: { rack: r2, power: b }, addresses: { management: 10.10.1.12, data: 10.10.10.12 }, bmc: { kind: redfish, address: 10.10.9.12 } }
-  tie1: { roles: [arbiter], domains: { rack: r3, power: a }, addresses: { management: 10.10.1.13, data: 10.10.10.13 } }
+  tie1: { roles: [arbiter], domains: { rack: r3, power: c }, addresses: { management: 10.10.1.13, data: 10.10.10.13 } }
 
 # Promises: `hastack simulate` proves them, `hastack drill` measures them.
 availability:
@@ -48,8 +48,11 @@ ssh: { user: root }
 
 # Only what differs from the preset. `false` leaves a service out, `hosts` says where it runs.
 services:
-  # the empty disk of each server that is mirrored: hastack plan shows it before anything is written
-  drbd: { devices: { empty: true } }
+  drbd:
+    # the empty disk of each server that is mirrored: hastack plan shows it before anything is written
+    devices: { empty: true }
+    # a free address, at which both servers reach the disks of instances and the volumes on the mirror
+    share: 10.10.10.9
 #   horizon: { vip: public }
 #   neutron: { backend: ovn }
 

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 
 const load = (path) => import(new URL(`../build/${path}`, import.meta.url));
-const [{ checkSpec }, { initText, listPresets }, { PRESETS }, { simulateCluster }] = await Promise.all([
+const [{ checkSpec }, { initText }, { PRESETS }, { simulateCluster }] = await Promise.all([
   load('spec/check.js'),
   load('spec/init.js'),
   load('spec/presets/all.js'),
@@ -47,7 +47,7 @@ const INHERENT = {
     'Whatever is active runs on one server: its loss is half a minute of starting things elsewhere, never a moment.',
     'Nothing is started elsewhere before the lost server is known to be off: what takes its board with it (rack, feed) stops the cluster.',
     'The quorum device is the third vote: without it the pair survives one failure and cannot tell a dead peer from a cut wire.',
-    'An instance has its disk on its own server, and is off while that is. Volumes are on an NFS server that is neither of the two.',
+    'The disks of all instances are on the mirror: while it moves, those of the other server wait for them too ([the guide](../two-servers.md)).',
   ],
   'load-balancer-pair': [
     'Everything comes through two hosts: both balancers away is all away, however many controllers live.',
@@ -119,10 +119,6 @@ function page(preset) {
     '<!-- Written by `node scripts/preset-pages.mjs` from the simulation; do not edit. -->',
     '',
     `${preset.title}. ${FOR_WHOM[preset.name] ?? ''}`,
-    '',
-    listPresets().find(({ name }) => name === preset.name).deployable
-      ? 'This version deploys it.'
-      : `This version checks and simulates it; \`plan\`, \`apply\`, \`rehearse\` and \`lab up\` refuse it. ${preset.instead}`,
     '',
     '## Shape',
     '',

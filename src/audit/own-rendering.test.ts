@@ -8,21 +8,9 @@ import { DEBIAN_VERSIONS, renderedFiles } from '../phases/rendered-files.ts';
 import { checkSpec } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';
 import { PRESETS } from '../spec/presets/all.ts';
-import { missingServices } from '../spec/presets/preset.ts';
 import { Estate } from './estate.ts';
 import { RULE_FAMILIES } from './rules/registry.gen.ts';
 import { audit } from './run.ts';
-
-/** Presets that this version refuses to apply, because what would mend these is not written yet. */
-const NOT_YET: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'two-node-drbd': {
-    OS03: 'the directory lies on the mirrored file system, which DRBD and Pacemaker bring',
-    MQ07: 'one broker at a time, which Pacemaker brings',
-    MQ09: 'one broker at a time, which Pacemaker brings',
-    OS12: 'two databases of OVN: one at a time, which Pacemaker brings',
-  },
-  'pacemaker-all': { OS03: 'a store for images that all controllers see has to be chosen' },
-};
 
 interface Case {
   readonly name: string;
@@ -32,8 +20,7 @@ interface Case {
 }
 
 function ofPreset(preset: (typeof PRESETS)[number]): Case {
-  const { name, inherent: own = {} } = preset;
-  const inherent = missingServices(preset).length === 0 ? own : { ...own, ...NOT_YET[name] };
+  const { name, inherent = {} } = preset;
   const { cluster } = checkSpec(initText(name, {}), `${name}.yaml`);
   if (cluster === undefined) throw new Error(`the text of ${name} is no spec`);
   return { name: `the preset ${name}`, cluster, inherent, atLeastFiles: 10 };

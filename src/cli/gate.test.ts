@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { systemClock } from '../lib/system-clock.ts';
-import { initText, listPresets } from '../spec/init.ts';
+import { initText } from '../spec/init.ts';
 import { fakeWorld } from './fake-world.ts';
 import { runCli } from './run.ts';
 
@@ -32,14 +32,7 @@ async function hastack(command: string, text: string) {
   return { code, said: world.printed.out + world.printed.err, asked: asked() };
 }
 
-const PRESETS = listPresets().filter(({ deployable }) => !deployable);
-
 const REFUSED: readonly { readonly what: string; readonly text: string; readonly says: RegExp }[] = [
-  ...PRESETS.map(({ name }) => ({
-    what: `the preset ${name}`,
-    text: initText(name, {}),
-    says: /cannot be deployed by this version yet; it lacks [^]*preset: three-controllers/,
-  })),
   {
     what: 'instances on the interface of ssh',
     text: initText('three-controllers', {}).replace('interface: eno3', 'interface: eno1'),
@@ -71,8 +64,8 @@ it('is asked of a host when the spec is sound', async () => {
   expect(await hastack('plan', initText('three-controllers', {}))).toMatchObject({ asked: true });
 });
 
-it.each(PRESETS)('$name can be simulated and audited', async ({ name }) => {
-  const text = initText(name, {});
+it('what cannot keep its promise can be simulated and audited', async () => {
+  const text = initText('three-controllers', {}).replace('within: 10s', 'within: 100ms');
   expect((await hastack('simulate', text)).said).toContain('identity');
   expect((await hastack('audit --spec', text)).said).toMatch(/\d+ files/);
 });

@@ -89,10 +89,8 @@ function fileFlag(brief: string) {
 }
 
 async function proposePresets(this: CliContext, partial: string): Promise<readonly string[]> {
-  const { listPresets } = await import('../spec/init.ts');
-  return listPresets()
-    .map((preset) => preset.name)
-    .filter((name) => name.startsWith(partial));
+  const { PRESET_NAMES } = await import('../spec/presets/names.ts');
+  return PRESET_NAMES.filter((name) => name.startsWith(partial));
 }
 
 async function writeSpec(call: Call<InitFlags>): Promise<void> {
@@ -198,13 +196,9 @@ async function presetSpec(preset: string, { flags }: Call<InitFlags>, asks: bool
       hint: 'leave --preset out: the servers then get the shape that fits them',
     });
   }
-  const { initText, listPresets } = await import('../spec/init.ts');
+  const { initText } = await import('../spec/init.ts');
   const answers = asks ? await (await import('./init-questions.ts')).askForPreset(preset) : {};
-  const { deployable = true, missing = [] } = listPresets().find(({ name }) => name === preset) ?? {};
-  const lacks = deployable
-    ? ''
-    : `to check and simulate only: it cannot be deployed yet, for want of ${missing.join(', ')}\n`;
-  const next = (file: string): string => `${lacks}next: edit the addresses, then \`hastack check ${file}\`\n`;
+  const next = (file: string): string => `next: edit the addresses, then \`hastack check ${file}\`\n`;
   return { preset, text: initText(preset, answers), says: { what: `preset ${preset}`, next } };
 }
 

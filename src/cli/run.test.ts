@@ -183,18 +183,12 @@ describe('colour', () => {
 });
 
 describe('init', () => {
-  it('writes a spec, also of a preset that only check and simulate take', async () => {
-    for (const [name, critical] of [
-      ['three-controllers', []],
-      ['two-node-drbd', ['spec.not-deployable']],
-    ] as const) {
-      const { code, disk, out } = await hastack(`init --preset ${name}`);
-      expect(code).toBe(0);
-      expect(out.includes('cannot be deployed yet')).toBe(critical.length > 0);
-      const { checkSpec } = await import('../spec/check.ts');
-      const { findings } = checkSpec(disk.get('cluster.yaml') ?? '', 'cluster.yaml');
-      expect(findings.filter(({ severity }) => severity === 'critical').map(({ rule }) => rule)).toEqual(critical);
-    }
+  it.each(['three-controllers', 'two-node-drbd'])('writes a spec of %s', async (name) => {
+    const { code, disk } = await hastack(`init --preset ${name}`);
+    expect(code).toBe(0);
+    const { checkSpec } = await import('../spec/check.ts');
+    const { findings } = checkSpec(disk.get('cluster.yaml') ?? '', 'cluster.yaml');
+    expect(findings.filter(({ severity }) => severity === 'critical')).toEqual([]);
   });
 
   it('never overwrites a file', async () => {

@@ -1,4 +1,4 @@
-// Volumes as files on an NFS server that is not ours: mounted by Cinder on each of its hosts, and by Nova on the host
+// Volumes as files on an NFS server, that of the mirror or one that is not ours: mounted by Cinder on each of its hosts, and by Nova on the host
 // of an instance when one is attached there.
 // Manual: https://docs.openstack.org/cinder/2025.1/configuration/block-storage/drivers/nfs-volume-driver.html
 import { component } from '../model/component.ts';
@@ -18,9 +18,10 @@ export default component({
   service: 'cinder',
   roles: [],
   placedOn: (cluster) => [...cinderHosts(cluster), ...hostsWithRole(cluster, 'compute').map(({ name }) => name)],
-  after: ['certificates', 'firewall'],
+  after: ['certificates', 'firewall', 'mirror-share'],
   when: (cluster) => volumeStore(cluster) === 'nfs',
   packages: ['nfs-common'],
+  ownKernel: true,
   steps: [{ on: 'each', resources: shares }],
   // One server that fails: simulate/rules says so as `volume-store`.
   failure: () => [],

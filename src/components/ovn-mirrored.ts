@@ -7,8 +7,14 @@ import type { Resource } from '../model/resource.ts';
 import { sh } from '../remote/shell.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
-import { movingUnit } from '../resources/unit.ts';
-import { hasMirror, mirroredDirectory, mirroredGroup, runsWithMirror, whereItRuns } from './oslo/mirror.ts';
+import {
+  hasMirror,
+  mirroredDirectory,
+  mirroredGroup,
+  mirroredUnit,
+  runsWithMirror,
+  whereItRuns,
+} from './oslo/mirror.ts';
 import { resourceId } from './oslo/mirror-cib.ts';
 import { MIRROR_DIRECTORY, MIRROR_MARKS } from './oslo/mirror-place.ts';
 import { networkServiceHosts, withOvn } from './oslo/networks.ts';
@@ -105,7 +111,7 @@ function databaseResources(ctx: HostContext): readonly Resource[] {
       ];
     }),
     mirroredDirectory({ name: DIRECTORY, owner: 'root', fill: create.join('\n') }),
-    ...OVN_DATABASE_NAMES.map((each) => movingUnit(databaseUnit(each), { startTimeout: TIMEOUT })),
+    ...OVN_DATABASE_NAMES.flatMap((each) => mirroredUnit(ctx, databaseUnit(each), TIMEOUT)),
   ];
 }
 

@@ -6,8 +6,16 @@ import type { ClusterContext, HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
-import { movingUnit, unit } from '../resources/unit.ts';
-import { isMirrored, mirroredDirectory, mirroredGroup, runsWithMirror, whereItRuns } from './oslo/mirror.ts';
+import { unit } from '../resources/unit.ts';
+import {
+  isMirrored,
+  mirroredDirectory,
+  mirroredGroup,
+  mirroredUnit,
+  runsWithMirror,
+  takeOver,
+  whereItRuns,
+} from './oslo/mirror.ts';
 import { resourceId } from './oslo/mirror-cib.ts';
 import { MIRROR_DIRECTORY, MIRROR_MARKS } from './oslo/mirror-place.ts';
 import { apiLogin, askApi } from './rabbitmq/api.ts';
@@ -19,6 +27,7 @@ const SERVICE = 'rabbitmq';
 const NAME = 'rabbitmq-server';
 const UNIT = `unit:${NAME}`;
 const COOKIE_SECRET = 'rabbitmq/cookie';
+const DATA = { name: SERVICE, owner: SERVICE } as const;
 const NODE = 'rabbit@localhost';
 /** Seconds. */
 const START_TIMEOUT = 300;
@@ -94,9 +103,9 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     }),
     ...unitFiles(ctx),
     apiLogin(ctx),
-    mirroredDirectory({ name: SERVICE, owner: SERVICE }),
+    mirroredDirectory(DATA),
     unit('epmd.socket'),
-    movingUnit(NAME, { startTimeout: START_TIMEOUT }),
+    ...mirroredUnit(ctx, NAME, START_TIMEOUT),
   ];
 }
 
@@ -112,8 +121,7 @@ function unitFiles(ctx: HostContext): readonly Resource[] {
       path: '/etc/systemd/system/rabbitmq-server.service.d/hastack.conf',
       overrideAs: 'rabbitmq-server.service',
       format: 'systemd',
-      // Without the mirror it would begin with an empty broker.
-      tree: { Unit: { AssertPathIsMountPoint: MIRROR_DIRECTORY } },
+      tree: { Service: { ExecStartPre: takeOver(DATA) } },
       notifies: [UNIT],
     }),
   ];

@@ -27,6 +27,8 @@ import keepalived from './keepalived/component.ts';
 import keystone from './keystone/component.ts';
 import mariadb from './mariadb/component.ts';
 import memcached from './memcached.ts';
+import mirrorShare from './mirror-share.ts';
+import mirrorShareClient from './mirror-share-client.ts';
 import monitoring from './monitoring/component.ts';
 import mysqldExporter from './mysqld-exporter.ts';
 import neutron from './neutron/component.ts';
@@ -78,6 +80,8 @@ export const COMPONENTS = [
   keystone,
   mariadb,
   memcached,
+  mirrorShare,
+  mirrorShareClient,
   monitoring,
   mysqldExporter,
   neutron,
@@ -130,6 +134,8 @@ export type ComponentId =
   | 'keystone'
   | 'mariadb'
   | 'memcached'
+  | 'mirror-share'
+  | 'mirror-share-client'
   | 'monitoring'
   | 'mysqld-exporter'
   | 'neutron'

@@ -88,6 +88,8 @@ export interface Drill {
   readonly fences?: true;
   /** The probed instance is started elsewhere in the usual way, whose time is predicted. */
   readonly evacuates?: true;
+  /** More instances are made on the host of the probed one, each with a volume. */
+  readonly neighbours?: true;
   /** Why twins cannot have it; absent: they can. */
   readonly notOnTwins?: string;
   /** Special cases, asked for as `NAME:CASE`; undefined: there is no such case. */

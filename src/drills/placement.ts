@@ -65,7 +65,9 @@ type Wanted = Pick<Drill, 'apart' | 'target'>;
 export function hostForInstance({ target }: Wanted, placement: Placement): string | undefined {
   const { instance, members } = placement;
   if (instance === undefined || target(placement) !== undefined) return undefined;
-  return members('nova-compute').find((host) => target({ ...placement, instance: { ...instance, host } }) === host);
+  return members('nova-compute').find(
+    (host) => target({ ...placement, instance: { ...instance, host } }) !== undefined,
+  );
 }
 
 /** Of two controllers, one has nothing to do only where the other does all: there the drill says whether it finds its host. */

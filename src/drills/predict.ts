@@ -38,6 +38,8 @@ export interface PredictedFault {
 /** Galera, or the one of a pair and the disks below it. */
 const DATABASE: readonly string[] = ['galera', 'mariadb', 'drbd'];
 
+const DISKS: readonly string[] = ['ceph-osd', 'mirror-share'];
+
 const WAY: Readonly<Record<ProbeName, readonly string[]>> = {
   'http-get': ['keepalived', 'haproxy', 'keystone'],
   'token-validate': ['keepalived', 'haproxy', 'keystone', ...DATABASE, 'memcached'],
@@ -45,8 +47,8 @@ const WAY: Readonly<Record<ProbeName, readonly string[]>> = {
   'mariadb-set': ['keepalived', 'haproxy', ...DATABASE],
   'rabbitmq-publish': ['rabbitmq'],
   'dashboard-session': ['keepalived', 'haproxy', 'horizon', ...DATABASE, 'memcached'],
-  'instance-disk': ['ceph-osd'],
-  'instance-records': ['ceph-osd'],
+  'instance-disk': DISKS,
+  'instance-records': DISKS,
   'instance-ping': ['openvswitch', 'ovn-gateway', 'neutron-l3'],
   'instance-tcp': ['openvswitch', 'ovn-gateway', 'neutron-l3'],
   // They share a network: no router is on their way.
@@ -58,7 +60,7 @@ const WAY: Readonly<Record<ProbeName, readonly string[]>> = {
 
 const ENTRANCE: readonly string[] = ['keepalived', 'haproxy'];
 /** One member does the work, or each waits for all: there is no other server to meet. */
-const ALONE: readonly string[] = [...DATABASE, 'rabbitmq', 'ovn-gateway', 'neutron-l3', 'ceph-osd'];
+const ALONE: readonly string[] = [...DATABASE, 'rabbitmq', 'ovn-gateway', 'neutron-l3', ...DISKS];
 
 const MODEL_KIND: Readonly<Record<DrillFaultKind, FaultKind | 'unnoticed' | 'unknown'>> = {
   'host-power-off': 'host-power',
@@ -165,7 +167,7 @@ function isHit(component: string, fault: PredictedFault, probe: ProbeName): bool
   }
   if (component === 'rabbitmq') return fault.leadsQueue === true;
   if (component === 'ovn-gateway' || component === 'neutron-l3') return fault.routes === true;
-  if (component === 'mariadb') return fault.isWriter;
+  if (component === 'mariadb' || component === 'mirror-share') return fault.isWriter;
   if (component === 'galera') return probe === 'mariadb-set' || fault.isWriter;
   return true;
 }

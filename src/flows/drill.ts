@@ -5,7 +5,7 @@ import { allPassed, runDrills } from '../drills/engine.ts';
 import { historyEntries, withHistory, type HistoryEntry } from '../drills/history.ts';
 import { htmlReport } from '../drills/report/html.ts';
 import { sha256Hex } from '../lib/hash.ts';
-import type { DrillReport, ProbeName } from '../model/drill.ts';
+import type { DrillReport } from '../model/drill.ts';
 import { HastackError } from '../model/error.ts';
 import type { Bench } from '../operations/verify/bench.ts';
 import { withCloudUser } from '../phases/cloud-user.ts';
@@ -44,13 +44,12 @@ export async function drillFlow(input: RunInput, options: DrillOptions): Promise
 }
 
 async function measure(run: Run, options: DrillOptions): Promise<DrillReport> {
-  const wanted = new Set(options.drills.flatMap(({ probes }) => probes));
-  const { image } = options;
-  const instance = [...wanted].some((probe) => probe.startsWith('instance-'));
+  const { image, drills } = options;
+  const instance = drills.some(({ probes }) => probes.some((probe) => probe.startsWith('instance-')));
   if (!instance || image === undefined) return measureWith(run, options);
   const { report, leftBehind } = await withCloudUser(run, { image, clean: false }, async ({ bench, sweep }) => {
     try {
-      const measured = await measureWith(run, options, await instanceIfAny(run, bench, wanted));
+      const measured = await measureWith(run, options, await instanceIfAny(run, bench, drills));
       return { report: measured, leftBehind: await sweep() };
     } catch (error) {
       await sweep();
@@ -65,10 +64,10 @@ async function measure(run: Run, options: DrillOptions): Promise<DrillReport> {
 async function instanceIfAny(
   run: Run,
   bench: Bench,
-  probes: ReadonlySet<ProbeName>,
+  drills: DrillOptions['drills'],
 ): Promise<ProbedInstance | undefined> {
   try {
-    return await probedInstance(run, bench, probes);
+    return await probedInstance(run, bench, drills);
   } catch (error) {
     if (!(error instanceof HastackError) || error.code !== 'refused') throw error;
     run.engine.emit({ event: 'warning', message: error.message });

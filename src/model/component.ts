@@ -173,6 +173,8 @@ export interface MirroredContribution {
   readonly after?: readonly string[];
   /** All others wait for it: of a server that starts only a few things at once it is among the first. */
   readonly first?: true;
+  /** Where its clients find it: the server takes this address when the unit runs. With the prefix of its network. */
+  readonly address?: { readonly ip: string; readonly prefix: number };
   /** Seconds. */
   readonly startTimeout: number;
   readonly stopTimeout: number;

@@ -50,7 +50,7 @@ function rulesOfPair(cluster: Cluster): readonly PlacedRule[] {
   if (!hasMirror(cluster)) return [];
   const all = clusterRules({ cluster, deployed: new Map(), silentServer: silentServer({ cluster }) });
   return [
-    ...all.filter(({ id }) => id === 'mariadb'),
+    ...all.filter(({ id }) => id === 'mariadb' || id === 'mirror-share'),
     ...all.filter(({ id }) => id === 'drbd-mirror').map((disks) => ({ ...disks, id: 'drbd' })),
   ];
 }

@@ -1,11 +1,10 @@
 // The instance whose users drills watch: made as `verify` makes its own, reached at its floating address from outside.
-import type { InstancePlace } from '../drills/drill.ts';
+import type { Drill, InstancePlace } from '../drills/drill.ts';
 import type { ProbeTargets } from '../drills/probes/config.ts';
 import { HastackError } from '../model/error.ts';
 import { PERIOD_MS } from '../drills/probes/config.ts';
 import { pingForEver } from '../drills/probes/instance-pings.ts';
 import { readRecords, writeRecords } from '../drills/probes/volume-records.ts';
-import type { ProbeName } from '../model/drill.ts';
 import { need, userLogin } from '../operations/verify/bench.ts';
 import type { Bench } from '../operations/verify/bench.ts';
 import { takeSteps } from '../operations/verify/engine.ts';
@@ -34,15 +33,16 @@ const ASK_FOR_LEASE = [
   'udhcpc -i "$card" -n -q -t 5 -T 2 -s /bin/true 2>&1',
 ].join('\n');
 
-/** With what these probes need of it. */
-export async function probedInstance(run: Run, bench: Bench, probes: ReadonlySet<ProbeName>): Promise<ProbedInstance> {
+/** With what these drills need of it. */
+export async function probedInstance(run: Run, bench: Bench, drills: readonly Drill[]): Promise<ProbedInstance> {
+  const probes = new Set(drills.flatMap((drill) => drill.probes));
   const { emit, signal } = run.engine;
   const upToReached = VERIFY_STEPS.slice(0, VERIFY_STEPS.indexOf(outsideStep) + 1);
   const records = probes.has('instance-records') && bench.settings.services.has('cinder');
   const wanted = [
     ...upToReached,
     ...(records || probes.has('instance-disk') ? [volumeStep, attachStep] : []),
-    ...(records ? [neighboursStep] : []),
+    ...(records && drills.some(({ neighbours }) => neighbours === true) ? [neighboursStep] : []),
   ];
   const { steps, skipped } = await takeSteps({ bench, steps: wanted, emit, signal });
   signal?.throwIfAborted();
@@ -62,14 +62,14 @@ export async function probedInstance(run: Run, bench: Bench, probes: ReadonlySet
 }
 
 function reachedBy(run: Run, bench: Bench): ProbedInstance['reached'] {
-  const { floatingAddress = '', volume, neighbours } = bench.made;
+  const { floatingAddress = '', volume, neighbours = [] } = bench.made;
   const disk = volume?.disk ?? '';
   const [, other] = need(bench, 'instances');
   return {
     floatingAddress,
     writes: disk === '' ? undefined : commandAt(bench, floatingAddress, writeForEver(disk)),
     recorders:
-      neighbours &&
+      volume &&
       ((tag) =>
         [floatingAddress, ...neighbours].map((address) => ({
           writes: commandAt(bench, address, writeRecords(`/dev/${disk}`, tag)),
@@ -92,10 +92,10 @@ async function moveTo({ engine }: Run, bench: Bench, to: string): Promise<void> 
   emit({ event: 'note', message: `the probed instance moves to ${to}` });
   try {
     const [first, other] = [instance(bench, 0), instance(bench, 1)];
-    // Nova keeps the two apart.
-    if (other.host === to)
+    // Nova keeps the two apart. An earlier drill may have had the other one started elsewhere.
+    if ((await hostOf(bench, other.id, signal)) === to)
       bench.made.instances = [first, { ...other, host: await moveLive(bench, { id: other.id, from: to }, signal) }];
-    await moveLive(bench, { id: first.id, from: (await placeOf(bench, signal)).host, to }, signal);
+    await moveLive(bench, { id: first.id, from: await hostOf(bench, first.id, signal), to }, signal);
   } catch (cause) {
     throw new HastackError({
       code: 'refused',
@@ -131,15 +131,18 @@ interface Port {
 async function placeOf(bench: Bench, signal?: AbortSignal): Promise<InstancePlace> {
   const admin = need(bench, 'admin');
   const [first, other] = need(bench, 'instances');
-  const { server } = await admin.request<{ readonly server: { readonly 'OS-EXT-SRV-ATTR:host': string } }>('compute', {
-    path: `/servers/${first?.id}`,
-    version: COMPUTE_VERSION,
-    signal,
-  });
+  const host = await hostOf(bench, first?.id ?? '', signal);
   const { ports } = await admin.request<{ readonly ports: readonly Port[] }>('network', {
     path: `/ports?device_owner=network:router_gateway&device_id=${need(bench, 'routerId')}`,
     signal,
   });
   const router = ports[0]?.['binding:host_id'];
-  return { host: server['OS-EXT-SRV-ATTR:host'], router: router === '' ? undefined : router, peer: other?.host };
+  return { host, router: router === '' ? undefined : router, peer: other?.host };
+}
+
+async function hostOf(bench: Bench, id: string, signal?: AbortSignal): Promise<string> {
+  const { server } = await need(bench, 'admin').request<{
+    readonly server: { readonly 'OS-EXT-SRV-ATTR:host': string };
+  }>('compute', { path: `/servers/${id}`, version: COMPUTE_VERSION, signal });
+  return server['OS-EXT-SRV-ATTR:host'];
 }

@@ -270,14 +270,14 @@ describe('two-node-drbd: everything active on srv1, the internal VIP on srv2', (
         'nic/srv1/data → identity down',
         'nic/srv2/data → identity 4',
       ],
-      [['  drbd: {', '  qdevice: false\n  drbd: {']],
+      [['  drbd:\n', '  qdevice: false\n  drbd:\n']],
     ));
   describe('volumes on an NFS server that is none of the two', () =>
     table(
       'two-node-drbd',
       // RabbitMQ takes longest to start. The quorum device has the volumes here.
       ['host/srv1 → volumes 34.7, disk-io ok', 'host/srv2 → volumes 12.7', 'host/tie1 → volumes down, disk-io down'],
-      [['  drbd: {', '  cinder: { store: nfs, server: "10.10.10.13:/cinder" }\n  drbd: {']],
+      [['    share: 10.10.10.9', '  cinder: { store: nfs, server: "10.10.10.13:/cinder" }']],
     ));
   describe('one switch carries both rings', () =>
     table('two-node-drbd', ['switch/s1 → identity down'], [['domains: {', 'domains: { switch: s1,']]));

@@ -13,7 +13,6 @@ import type { SpecPath } from './positions.ts';
 import type { ParsedSpec } from './parse.ts';
 import { presetNamed } from './presets/all.ts';
 import { DEFAULT_PRESET } from './presets/names.ts';
-import { missingServices } from './presets/preset.ts';
 import { resolveSpec } from './resolve.ts';
 import { SPEC_RULES } from './rules/registry.gen.ts';
 import type { SpecRuleFile } from './rules/registry.gen.ts';
@@ -41,8 +40,7 @@ export function checkSpec(text: string, file: string, files?: RuleInput['files']
   const { cluster, planned, defaults } = resolveSpec(parsed.partial, dirname(file));
   const preset = presetNamed(parsed.partial.preset ?? DEFAULT_PRESET);
   const decided = SPEC_RULES.filter((rule) => unsoundOf(rule, parsed).length === 0);
-  const deployable = missingServices(preset, parsed.partial).length === 0;
-  const input = { spec: parsed.partial, cluster, preset, deployable, ...(files === undefined ? {} : { files }) };
+  const input = { spec: parsed.partial, cluster, preset, ...(files === undefined ? {} : { files }) };
   const findings = [...parsed.findings, ...decided.flatMap((rule) => runRule(rule, input, parsed))];
   const valid = parsed.spec !== undefined;
   return {
@@ -87,7 +85,6 @@ const JUDGEMENTS: ReadonlySet<string> = new Set<`spec.${SpecRuleFile}`>([
   'spec.existing-ceph',
   'spec.instance-ha-hosts',
   'spec.ipv6-inside',
-  'spec.not-deployable',
   'spec.promise-not-kept',
   'spec.quorum-membership',
 ]);

@@ -1,22 +1,23 @@
 // The specs that `hastack init` writes: they pass check as they are, and with every commented option put in.
 import { describe, expect, it } from 'vitest';
 import { checkSpec, requireCoherent } from './check.ts';
-import { initText, listPresets } from './init.ts';
+import { initText } from './init.ts';
+import { PRESETS } from './presets/all.ts';
+import { servicesOf } from './presets/preset.ts';
+import { isDeployable } from './services.ts';
 
 const findingsOf = (text: string) => checkSpec(text, 'cluster.yaml').findings;
-/** What is wrong with the text itself, whatever this version deploys. */
 const wrong = (text: string): readonly string[] =>
   findingsOf(text)
-    .filter(({ severity, rule }) => severity === 'critical' && rule !== 'spec.not-deployable')
+    .filter(({ severity }) => severity === 'critical')
     .map(({ message }) => message);
 
-describe.each(listPresets())('initText $name', ({ name, deployable, missing }) => {
-  it('passes check, but for what cannot be deployed', () => {
+describe.each(PRESETS)('initText $name', (preset) => {
+  const { name } = preset;
+  it('passes check, and all of it can be deployed', () => {
     const serious = findingsOf(initText(name, {})).filter(({ severity }) => severity !== 'info');
-    expect(serious.map(({ rule, severity }) => `${severity} ${rule}`)).toEqual(
-      deployable ? [] : ['critical spec.not-deployable'],
-    );
-    expect(deployable || missing.length > 0).toBe(true);
+    expect(serious.map(({ rule, severity }) => `${severity} ${rule}`)).toEqual([]);
+    expect(servicesOf(preset).filter((service) => !isDeployable(service))).toEqual([]);
   });
 
   it('still does with every commented option put in', () => {

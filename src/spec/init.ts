@@ -3,27 +3,9 @@ import { nearest } from '../lib/nearest.ts';
 import { HastackError } from '../model/error.ts';
 import { checkSpec } from './check.ts';
 import { PRESETS } from './presets/all.ts';
-import { missingServices } from './presets/preset.ts';
 import type { InitAnswers } from './presets/preset.ts';
 
 export type { InitAnswers } from './presets/preset.ts';
-
-export interface PresetSummary {
-  readonly name: string;
-  readonly title: string;
-  /** Whether this version of hastack can `apply` it. */
-  readonly deployable: boolean;
-  /** What it needs that cannot be deployed yet. */
-  readonly missing: readonly string[];
-}
-
-/** In the order to offer them. */
-export function listPresets(): readonly PresetSummary[] {
-  return PRESETS.map((preset) => {
-    const missing = missingServices(preset);
-    return { name: preset.name, title: preset.title, deployable: missing.length === 0, missing };
-  });
-}
 
 /** HastackError `usage` when there is no such preset or an answer is not valid. */
 export function initText(preset: string, answers: InitAnswers): string {
@@ -36,9 +18,7 @@ export function initText(preset: string, answers: InitAnswers): string {
   }
   const text = chosen.text(singleLine(answers));
   // The texts are right as they are (a test says so): what is wrong now came with the answers.
-  const wrong = checkSpec(text, 'cluster.yaml').findings.filter(
-    ({ severity, rule }) => severity === 'critical' && rule !== 'spec.not-deployable',
-  );
+  const wrong = checkSpec(text, 'cluster.yaml').findings.filter(({ severity }) => severity === 'critical');
   if (wrong.length === 0) return text;
   throw new HastackError({
     code: 'usage',

@@ -1,6 +1,7 @@
 // Services of a cluster: those of its preset that can be deployed, with the user's options and the hosts each runs
 // on, and the overrides of configuration files.
 import type { Cluster, FileOverrides, Host, OptionValue, ServiceOptions } from '../model/cluster.ts';
+import { sharedAt } from '../model/mirror-share.ts';
 import type { Defaults } from './defaults.ts';
 import { entriesOf, own, withoutUndefined } from './lookup.ts';
 import { placementOf, servicesOf } from './presets/preset.ts';
@@ -30,7 +31,8 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
   const placed = wantedServices(spec, preset)
     .filter((name) => planned === true || (isDeployable(name) && !waits(name)))
     .map((name): readonly [string, ServiceOptions] => {
-      const asked = { ...own(preset.options, name), ...optionsOf(spec, name) };
+      const given = { ...own(preset.options, name), ...optionsOf(spec, name) };
+      const asked = name === 'cinder' ? { ...given, ...onShare(spec, defaults) } : given;
       const tuned = profileOptions(tuning, name, asked).map(({ option, ...fallback }) => [
         option,
         defaults.take(['services', name, option], undefined, fallback),
@@ -49,6 +51,19 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
       return [name, { ...options, hosts: options['mode'] === 'single' ? members.slice(0, 1) : members }];
     });
   return Object.fromEntries([...forHosts, ...placed]);
+}
+
+/** Volumes are on a mirror that is shared, unless the spec names another place. */
+function onShare(spec: ClusterSpec, defaults: Defaults): ServiceOptions {
+  const address = optionsOf(spec, 'drbd')['share'];
+  const { store, server } = optionsOf(spec, 'cinder');
+  const hasCeph = (own(spec.services, 'ceph') ?? false) !== false;
+  if (typeof address !== 'string' || server !== undefined || (store ?? (hasCeph ? 'ceph' : 'nfs')) !== 'nfs') return {};
+  const why = 'the mirror is shared (services.drbd.share)';
+  return {
+    store: defaults.take(['services', 'cinder', 'store'], store, { value: 'nfs', why }),
+    server: defaults.take(['services', 'cinder', 'server'], server, { value: sharedAt(address, 'volumes'), why }),
+  };
 }
 
 /** Every service the spec asks for, by its preset or by name, whether this version deploys it or not. */
@@ -77,9 +92,10 @@ export function waitsForCompute(spec: ClusterSpec, hosts: readonly Host[], name:
   return SERVICES[name].forInstances === true && !named && !hosts.some(({ roles }) => roles.includes('compute'));
 }
 
-/** Volumes need a place: without Ceph, a preset's Cinder is left out until the spec says where they are kept. */
+/** Volumes need a place: without Ceph or a shared mirror, a preset's Cinder is left out until the spec says where they are kept. */
 export function waitsForStore(spec: ClusterSpec, preset: Preset, name: ServiceName): boolean {
   if (name !== 'cinder' || own(spec.services, name) !== undefined) return false;
+  if ('share' in optionsOf(spec, 'drbd')) return false;
   const ceph = own(spec.services, 'ceph');
   return ceph === undefined ? !servicesOf(preset).includes('ceph') : ceph === false;
 }

@@ -3,12 +3,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkSpec, requireCoherent } from './check.ts';
-import { initText, listPresets } from './init.ts';
+import { initText } from './init.ts';
+import { PRESET_NAMES } from './presets/names.ts';
 import { resolveSpec } from './resolve.ts';
 import { parseSpec } from './parse.ts';
 import { cases } from '../../test/support/cases.ts';
 
-const PRESETS = listPresets().map(({ name }) => name);
+const PRESETS = PRESET_NAMES;
 const HOST_KEY = /^ {2}([a-z]+\d):(?= +\{ roles)/gm;
 
 describe('a spec with its hosts renamed', () => {

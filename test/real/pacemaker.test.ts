@@ -6,7 +6,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { PacemakerOverview } from '../../src/components/pacemaker/overview.ts';
-import { AGENT_PATH } from '../../src/components/pacemaker/unit-agent.ts';
+import { agentPath } from '../../src/components/pacemaker/unit-agent.ts';
 import type { Status } from '../../src/flows/status.ts';
 import { parseXml, xmlAttribute, xmlElements } from '../../src/formats/xml-read.ts';
 import type { FindingReport } from '../../src/model/finding.ts';
@@ -80,7 +80,7 @@ printf '[Service]\nType=oneshot\nExecStart=/bin/sleep 60\n' >test-slow.service
 systemctl daemon-reload
 systemd-run --quiet --unit test-names --property After=test-waits.service sleep 60
 for action in monitor start monitor stop monitor; do
-  OCF_RESKEY_unit=test-waits ${AGENT_PATH} $action && echo 0 || echo $?; sleep 1
+  OCF_RESKEY_unit=test-waits ${agentPath('everywhere')} $action && echo 0 || echo $?; sleep 1
 done
 systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-waits.service test-slow.service`,
     );

@@ -6,12 +6,12 @@ import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
-import { movingUnit, unit } from '../../resources/unit.ts';
+import { unit } from '../../resources/unit.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
-import { runsWithMirror } from '../oslo/mirror.ts';
+import { mirroredUnit, runsWithMirror } from '../oslo/mirror.ts';
 import { locks } from '../oslo/sections.ts';
 import { uwsgiIni, uwsgiUnit } from '../oslo/uwsgi.ts';
 import { VOLUME_KEY_SECRET, volumeStore } from '../oslo/volume-store.ts';
@@ -54,7 +54,7 @@ export default component({
   id: NAME,
   title: 'Cinder',
   roles: ['control'],
-  after: ['keystone', 'rabbitmq', 'rabbitmq-mirrored', 'etcd', 'ceph', 'glance'],
+  after: ['keystone', 'rabbitmq', 'rabbitmq-mirrored', 'etcd', 'ceph', 'glance', 'cinder-nfs'],
   when: (cluster) => NAME in cluster.services,
   packages: [
     API,
@@ -163,10 +163,8 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     ...(volumeStore(ctx.cluster) === 'lvm'
       ? []
       : [unit(TARGET_DAEMON, { enabled: false, active: false, onChange: 'nothing' })]),
-    ...[API, ...WORKERS.map(({ id }) => id)].map((name) =>
-      moves(ctx, name)
-        ? movingUnit(name, { startTimeout: movingVolumeService.startTimeout })
-        : unit(name, { group: name }),
+    ...[API, ...WORKERS.map(({ id }) => id)].flatMap((name) =>
+      moves(ctx, name) ? mirroredUnit(ctx, name, movingVolumeService.startTimeout) : [unit(name, { group: name })],
     ),
   ];
 }

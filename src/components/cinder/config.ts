@@ -80,8 +80,9 @@ function backendSection(ctx: HostContext, store: VolumeStore): OptionTable {
         nfs_mount_point_base: '/var/lib/cinder/mnt',
         nfs_qcow2_volumes: true,
         nfs_snapshot_support: true,
-        nas_secure_file_operations: 'auto',
-        nas_secure_file_permissions: 'auto',
+        // The driver refuses snapshots otherwise: libvirt gives a volume that is in use to QEMU, and only root can read it then.
+        nas_secure_file_operations: false,
+        nas_secure_file_permissions: false,
       };
     case 'lvm':
       return {

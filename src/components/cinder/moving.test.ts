@@ -10,8 +10,8 @@ import { initText } from '../../spec/init.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 
 const VOLUMES = 'cinder: { store: nfs, server: "10.10.10.13:/cinder" }';
-const text = initText('two-node-drbd', {}).replace('  drbd: {', `  ${VOLUMES}\n  drbd: {`);
-const { planned: cluster } = checkSpec(text, 'two-node-drbd.yaml');
+const text = initText('two-node-drbd', {}).replace('  drbd:\n', `  ${VOLUMES}\n  drbd:\n`);
+const { cluster } = checkSpec(text, 'two-node-drbd.yaml');
 if (cluster === undefined) throw new Error('the preset is no spec');
 const deployed = clusterComponents(cluster, COMPONENTS);
 const boards = new Map(cluster.hosts.map(({ name }) => [name, `board-of-${name}`]));

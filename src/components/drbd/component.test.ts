@@ -13,7 +13,7 @@ import { CIBADMIN, FENCE_PATH } from './fence-peer.ts';
 import { MIRROR_HEALTH } from './health.ts';
 
 const GOLDEN = '../__golden__/two-node-drbd';
-const { planned: cluster } = checkSpec(initText('two-node-drbd', {}), 'two-node-drbd.yaml');
+const { cluster } = checkSpec(initText('two-node-drbd', {}), 'two-node-drbd.yaml');
 if (cluster === undefined) throw new Error('the preset is no spec');
 const deployed = clusterComponents(cluster, COMPONENTS);
 const boards = new Map(cluster.hosts.map(({ name }) => [name, `board-of-${name}`]));

@@ -21,6 +21,7 @@ import { CIBADMIN, FENCE_PATH, fencePeer } from './fence-peer.ts';
 import { MIRROR_HEALTH } from './health.ts';
 import { mirrorRecovery } from './recovery.ts';
 import { mirrorReplacement } from './replacement.ts';
+import { grownDisk, grownFiles, roomOfUsers } from './room.ts';
 
 const VERIFY = 'hastack-mirror-verify';
 /** Seconds until Pacemaker has promoted and mounted it. */
@@ -32,7 +33,7 @@ export default component({
   roles: ['control'],
   after: ['firewall', 'pacemaker'],
   when: hasMirror,
-  packages: ['drbd-utils', 'e2fsprogs', 'iputils-ping', 'kmod'],
+  packages: ['drbd-utils', 'e2fsprogs', 'iputils-ping', 'kmod', 'quota'],
   units: ['drbd.service'],
   ownKernel: true,
   holdsData: true,
@@ -43,6 +44,8 @@ export default component({
     { on: 'one', resources: () => [created()] },
     { on: 'one', resources: (ctx) => [pacemakerConfiguration({ part: MIRROR, properties: {}, ...mirrorMarkup(ctx) })] },
     { on: 'members', group: mounted },
+    { on: 'each', inTurn: true, resources: () => [grownDisk()] },
+    { on: 'one', resources: () => [grownFiles(), roomOfUsers()] },
   ],
   health: () => [{ name: 'the disks are mirrored', script: MIRROR_HEALTH }],
   recovery: mirrorRecovery,

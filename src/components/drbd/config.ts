@@ -22,6 +22,8 @@ export function mirrorResource(ctx: HostContext): string {
       // The server goes on with the other one's disk.
       'on-io-error': 'detach',
       ...copyRates(ctx.cluster),
+      // So much of a copy is on its way at a time. With the default of 50 KiB it waits for answers most of the time.
+      'c-fill-target': '1M',
     },
     net: {
       protocol: 'C',

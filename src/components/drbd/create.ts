@@ -1,4 +1,5 @@
-// The first life of a mirror: two empty disks, one of which is copied to the other while it is in use already, and a file system.
+// The first life of a mirror: two empty disks that are made alike, and a file system. Both are set to zeros; where that takes
+// long, one is copied to the other while it is in use already.
 // Once Pacemaker knows the mirror nothing of this is done again. Each step looks at what is there, so a run that was killed
 // goes on. A server that takes the place of a lost one has an empty disk too, and gets the data of the other.
 // Manual: drbdadm-8.4(8); mke2fs(8)
@@ -15,6 +16,8 @@ const UP = `grep -q '^ *0: cs:' /proc/drbd`;
 /** Until Pacemaker knows the mirror, this says that there is a file system on it. */
 const FILLED = '/var/lib/hastack/mirror/filled';
 const CONNECT_SECONDS = 60;
+/** Seconds. Most SSDs set themselves to zeros without writing them; who has to write is not waited for. */
+const ZEROED_WITHIN = 60;
 
 /** Loaded at boot by a file of the package; its tools read the configuration as the version in the kernel wants it. */
 export function inKernel(): Resource {
@@ -44,7 +47,6 @@ ${sh`crm_resource --cleanup --resource ${MIRROR} --node ${host}`} || :`,
   });
 }
 
-/** `*` stands for a server that has the data: then the disk of this one, or the other, is filled from it. */
 export function created(): Resource {
   return runOnce({
     name: 'mirror-created',
@@ -56,12 +58,16 @@ until case "$(drbdadm cstate ${MIRROR})" in Connected | *Sync* | WFBitMap*) true
   sleep 1
 done
 case "$(drbdadm dstate ${MIRROR})" in
-Inconsistent/Inconsistent) drbdadm primary --force ${MIRROR} ;;
-*) drbdadm primary ${MIRROR} ;;
+Inconsistent/Inconsistent) drbdadm new-current-uuid --clear-bitmap ${MIRROR}/0 ;;
 esac
+drbdadm primary ${MIRROR}
 trap 'drbdadm secondary ${MIRROR}' EXIT
-# mke2fs asks before it writes over anything, and nobody answers.
-[ -n "$(blkid -p -s TYPE -o value ${MIRROR_DEVICE})" ] || mkfs.ext4 -q -E nodiscard ${MIRROR_DEVICE}
+if [ -z "$(blkid -p -s TYPE -o value ${MIRROR_DEVICE})" ]; then
+  if [ "$(drbdadm cstate ${MIRROR})" = Connected ]; then
+    timeout ${ZEROED_WITHIN} blkdiscard --zeroout --step 1G ${MIRROR_DEVICE} || drbdadm invalidate-remote ${MIRROR}
+  fi
+  mkfs.ext4 -q -O project,quota -E nodiscard,quotatype=prjquota ${MIRROR_DEVICE}
+fi
 sync
 touch ${FILLED}`,
   });

@@ -11,14 +11,21 @@ import type { MemberGroup } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { directory } from '../../resources/file.ts';
-import { movingUnit, unit } from '../../resources/unit.ts';
+import { unit } from '../../resources/unit.ts';
 import { BUSY } from '../oslo/balancer.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
-import { isMirrored, mirroredDirectory, mirroredGroup, runsWithMirror, whereItRuns } from '../oslo/mirror.ts';
+import {
+  isMirrored,
+  mirroredDirectory,
+  mirroredGroup,
+  mirroredUnit,
+  runsWithMirror,
+  whereItRuns,
+} from '../oslo/mirror.ts';
 import { resourceId } from '../oslo/mirror-cib.ts';
 import { lockDirectory } from '../oslo/sections.ts';
 import { CEPH_PARTS } from '../oslo/volume-store.ts';
@@ -117,7 +124,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
   const mirrored = isMirrored(ctx.cluster, NAME);
   return [
     // On NFS the server says whose the images are.
-    ...(mirrored ? [mirroredDirectory({ name: NAME, owner: NAME })] : []),
+    ...(mirrored ? [mirroredDirectory({ name: NAME, owner: NAME, ofUsers: true })] : []),
     ...[...(nfs || mirrored ? [] : [`${DATA}/images`]), `${DATA}/staging`, `${DATA}/tasks`, lockDirectory(NAME)].map(
       (path) => directory({ path, ...owned }),
     ),
@@ -137,7 +144,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       tree: nfs ? afterMount(workerUnit()) : workerUnit(),
       notifies: NOTIFIES,
     }),
-    mirrored ? movingUnit(UNIT, { startTimeout: START_TIMEOUT }) : unit(UNIT, { group: NAME }),
+    ...(mirrored ? mirroredUnit(ctx, UNIT, START_TIMEOUT) : [unit(UNIT, { group: NAME })]),
   ];
 }
 

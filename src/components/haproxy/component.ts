@@ -14,6 +14,7 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
+import { beforeOtherWork } from '../oslo/mirror.ts';
 import { balancedEndpoints } from '../oslo/vips.ts';
 import { HEALTH_PORT, MEASURED, METRICS_PORT, PEERS_PORT, haproxySections } from './config.ts';
 import {
@@ -92,7 +93,13 @@ function haproxyResources(ctx: HostContext): readonly Resource[] {
       tree: {
         // However often it fails: a balancer that systemd has given up on is an outage.
         Unit: { StartLimitIntervalSec: '0' },
-        Service: { Restart: 'always', RestartSec: '50ms', LimitNOFILE: '65536', ExecReload: RELOAD },
+        Service: {
+          Restart: 'always',
+          RestartSec: '50ms',
+          LimitNOFILE: '65536',
+          ExecReload: RELOAD,
+          ...beforeOtherWork(ctx.cluster),
+        },
       },
     }),
     unit('haproxy', { onChange: 'reload' }),

@@ -4,6 +4,7 @@
 import { hostNamed, hostsWithRole } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
+import { instancesAreShared } from '../../model/mirror-share.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
@@ -60,7 +61,7 @@ function resources(ctx: HostContext): readonly Resource[] {
     host: ctx.host.name,
     atOnce,
     rebuild,
-    sharedDisks: 'ceph' in ctx.cluster.services,
+    sharedDisks: 'ceph' in ctx.cluster.services || instancesAreShared(ctx.cluster),
     boards: Object.fromEntries(boards) as unknown,
   };
   return [

@@ -27,7 +27,7 @@ export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly 
       passive: true,
       fenced: true,
       // The dead host is forced down first, so the scheduler sends nothing there.
-      requires: ['pacemaker', ...TO_BOOT.filter((id) => id !== 'nova-compute')],
+      requires: ['pacemaker', 'mirror-share', ...TO_BOOT.filter((id) => id !== 'nova-compute')],
       interruption: { 'host-power': withoutPower, 'host-isolated': silent, 'disk-failed': silent },
       survives: ['process-killed', 'process-frozen', 'nic-cut', 'network-down'],
       capabilities: ['instance-survival'],

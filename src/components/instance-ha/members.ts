@@ -2,7 +2,7 @@
 //
 // Of a member the cluster does not write down that it was fenced, only that it is away, as after a shutdown. So it is asked for
 // its last fencing; each is remembered when the host is back. And a member counts as off only while its board says so.
-// Manuals: stonith_admin(8), crm_attribute(8)
+// Manuals: stonith_admin(8), crm_node(8), crm_attribute(8)
 export const MEMBERS = String.raw`
 FENCING_SEEN = "hastack-fencing-seen"
 
@@ -10,9 +10,10 @@ FENCING_SEEN = "hastack-fencing-seen"
 def members_away(names):
     if not names:
         return set()
-    found = command("crm_mon", "--one-shot", "--include=none,nodes", "--output-as=xml")
+    # Not crm_mon, which works through the whole configuration: this is asked every two seconds.
+    found = command("crm_node", "--list", "--output-as=xml")
     found.check_returncode()
-    return names - {each.get("name") for each in ElementTree.fromstring(found.stdout).iter("node") if each.get("online") == "true"}
+    return names - {each.get("name") for each in ElementTree.fromstring(found.stdout).iter("node") if each.get("state") == "member"}
 
 
 def last_fencing(host):

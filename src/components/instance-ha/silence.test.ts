@@ -115,7 +115,7 @@ describe('a member of the cluster that is away', () => {
     python(`
 def command(*words, timeout=20):
     says = {
-        "crm_mon": '<nodes><node name="ctl1" type="member" online="true"/><node name="ctl2" type="member" online="false"/></nodes>',
+        "crm_node": '<nodes><node id="1" name="ctl1" state="member"/><node id="2" name="ctl2" state="lost"/></nodes>',
         "stonith_admin": ${JSON.stringify(events)},
         "crm_attribute": "${seen}\\n"}[words[0]]
     return type("done", (), {"returncode": 0, "stdout": says, "check_returncode": lambda self: None})()

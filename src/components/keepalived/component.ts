@@ -11,6 +11,7 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
+import { beforeOtherWork } from '../oslo/mirror.ts';
 import { DEAF_STATUS, LEAVE_PATH, checkPath, keepalivedNodes, vipsOn } from './config.ts';
 import { keepalivedFailure } from './failure.ts';
 import { keepalivedRecovery } from './recovery.ts';
@@ -88,7 +89,10 @@ function keepalivedResources(ctx: HostContext): readonly Resource[] {
     configFile(ctx, {
       path: '/etc/systemd/system/keepalived.service.d/hastack.conf',
       format: 'systemd',
-      tree: { Unit: { StartLimitIntervalSec: '0' }, Service: { Restart: 'always', RestartSec: '500ms' } },
+      tree: {
+        Unit: { StartLimitIntervalSec: '0' },
+        Service: { Restart: 'always', RestartSec: '500ms', ...beforeOtherWork(ctx.cluster) },
+      },
     }),
     unit('keepalived', { onChange: 'reload' }),
   ];

@@ -15,7 +15,7 @@ import { initText } from '../../spec/init.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { mariadbBackup } from './backup.ts';
 
-const { planned: cluster } = checkSpec(initText('two-node-drbd', {}), 'two-node-drbd.yaml');
+const { cluster } = checkSpec(initText('two-node-drbd', {}), 'two-node-drbd.yaml');
 if (cluster === undefined) throw new Error('the preset is no spec');
 const deployed = clusterComponents(cluster, COMPONENTS);
 const input = { cluster, deployed, identity: fakeIdentity(cluster, deployed) };
@@ -86,12 +86,17 @@ describe('the restore of a pair', () => {
       expect(rows()).toBe('rows');
       expect(server.run(stream.staged(TARGET).text).code).toBe(0);
     }
-    expect(server.log().slice(0, 3)).toEqual(['stop glance-api', 'stop mariadb', 'start mariadb']);
+    expect(server.log().slice(0, 4)).toEqual([
+      'stop glance-api',
+      'stop cinder-volume',
+      'stop mariadb',
+      'start mariadb',
+    ]);
     expect(server.log()).not.toContain('moved under a running server');
     // Nobody writes until the rows are compared.
     expect(readdirSync(at('runs'))).toEqual(['mariadb']);
     for (const { script } of stream.finish(TARGET)) expect(server.run(script.text).code).toBe(0);
-    expect(readdirSync(at('runs')).toSorted()).toEqual(['glance-api', 'mariadb']);
+    expect(readdirSync(at('runs')).toSorted()).toEqual(['cinder-volume', 'glance-api', 'mariadb']);
     const kept = readdirSync(at('mirror')).filter((name) => name.includes('before-restore'));
     expect(kept.map((name) => readFileSync(at(`mirror/${name}/rows`), 'utf8'))).toEqual(['old rows']);
   });

@@ -7,9 +7,15 @@ import type { ClusterContext, EndpointContribution, HostContext } from '../../mo
 import type { Resource } from '../../model/resource.ts';
 import { vipFor } from '../../model/vip.ts';
 import { configFile } from '../../resources/config-file.ts';
-import { movingUnit } from '../../resources/unit.ts';
 import { databases, serverOptions } from '../oslo/mariadb.ts';
-import { mirroredDirectory, mirroredGroup, runsWithMirror, whereItRuns } from '../oslo/mirror.ts';
+import {
+  mirroredDirectory,
+  mirroredGroup,
+  mirroredUnit,
+  runsWithMirror,
+  takeOver,
+  whereItRuns,
+} from '../oslo/mirror.ts';
 import { resourceId } from '../oslo/mirror-cib.ts';
 import { MIRROR_DIRECTORY } from '../oslo/mirror-place.ts';
 import { mariadbBackup } from './backup.ts';
@@ -22,6 +28,7 @@ const UNIT = `unit:${NAME}`;
  */
 const START_TIMEOUT = 600;
 const STOP_TIMEOUT = 300;
+const DATA = { name: NAME, owner: 'mysql' } as const;
 const ANSWERS = 'timeout 10 mariadb-admin ping';
 
 const endpoint: EndpointContribution = {
@@ -88,11 +95,12 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     }),
     configFile(ctx, {
       path: '/etc/systemd/system/mariadb.service.d/hastack.conf',
+      overrideAs: 'mariadb.service',
       format: 'systemd',
       tree: {
-        // Without the mirror it would begin with an empty database.
-        Unit: { AssertPathIsMountPoint: MIRROR_DIRECTORY, StartLimitIntervalSec: '0' },
+        Unit: { StartLimitIntervalSec: '0' },
         Service: {
+          ExecStartPre: takeOver(DATA),
           TimeoutStartSec: String(START_TIMEOUT),
           TimeoutStopSec: '120',
           SendSIGKILL: 'yes',
@@ -102,11 +110,10 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       notifies: [UNIT],
     }),
     mirroredDirectory({
-      name: NAME,
-      owner: 'mysql',
+      ...DATA,
       fill: 'mariadb-install-db --user=mysql --datadir="$new" --auth-root-authentication-method=socket --skip-test-db >/dev/null',
     }),
-    movingUnit(NAME, { startTimeout: START_TIMEOUT }),
+    ...mirroredUnit(ctx, NAME, START_TIMEOUT),
   ];
 }
 

@@ -43,7 +43,7 @@ export const consoleEndpoint: EndpointContribution = {
   path: '/vnc_lite.html',
   vips: ['public'],
   check: { kind: 'http', path: '/vnc_lite.html', expect: '200', every: 9 },
-  timeouts: { tunnel: 3600 },
+  timeouts: { tunnel: 3600, check: BUSY.check },
 };
 
 export const ENDPOINTS = [apiEndpoint, metadataEndpoint, consoleEndpoint];

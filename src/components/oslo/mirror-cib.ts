@@ -1,11 +1,12 @@
 // The mirror as Pacemaker is told of it: DRBD on both servers, written on one of them only; the file system there; and behind
 // it, each after those that it needs, the units whose data are on it.
-// The agents are the stock ones, and systemd's own class for the units: Pacemaker waits until each has started.
+// The agents are the stock ones, but for the units (pacemaker/unit-agent.ts): Pacemaker waits until each has started.
 // Manuals: ocf_linbit_drbd(7), ocf_heartbeat_Filesystem(7); Pacemaker Explained, "Promotable Clones", "Constraints"
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import type { ClusterContext, MirroredContribution } from '../../model/component.ts';
 import { pairs } from '../../resources/pacemaker.ts';
+import { AGENTS, PROVIDER } from '../pacemaker/unit-agent.ts';
 import { linkMarkup } from './mirror-link.ts';
 import { attributes, operations } from './mirror-markup.ts';
 import type { Told } from './mirror-markup.ts';
@@ -76,7 +77,14 @@ function promotable(): Markup {
 function files(): Markup {
   // Whoever has it is the last to be fenced, where that is a matter of time (priority-fencing-delay).
   const meta = { ...STAY, priority: '10' };
-  const mount = { device: MIRROR_DEVICE, directory: MIRROR_DIRECTORY, fstype: 'ext4', options: 'noatime' };
+  const mount = {
+    device: MIRROR_DEVICE,
+    directory: MIRROR_DIRECTORY,
+    fstype: 'ext4',
+    options: 'noatime,prjquota',
+    // Else it asks every open file where it is, also those of instances, whose server it has just stopped.
+    force_unmount: 'safe',
+  };
   return markup('primitive', { id: MIRROR_FILES, class: 'ocf', provider: 'heartbeat', type: 'Filesystem' }, [
     markup('meta_attributes', { id: `${MIRROR_FILES}-meta` }, pairs(`${MIRROR_FILES}-meta`, meta)),
     attributes(MIRROR_FILES, mount),
@@ -88,27 +96,62 @@ function files(): Markup {
   ]);
 }
 
-export function unitMarkup({ unit, after = [], first, startTimeout, stopTimeout }: MirroredContribution): Told {
+export function unitMarkup(wanted: MirroredContribution): Told {
+  const { unit, after = [], first, startTimeout, stopTimeout } = wanted;
   const id = resourceId(unit);
   const meta = { ...STAY, ...FAILURES, ...(first === true ? FIRST : {}) };
+  const address = addressMarkup(wanted, meta);
   return {
     resources: [
-      markup('primitive', { id, class: 'systemd', type: unit }, [
+      markup('primitive', { id, class: 'ocf', provider: PROVIDER, type: AGENTS.moving }, [
         markup('meta_attributes', { id: `${id}-meta` }, pairs(`${id}-meta`, meta)),
+        attributes(id, { unit }),
         operations(id, [
           { name: 'start', interval: '0s', timeout: `${startTimeout}s` },
           { name: 'stop', interval: '0s', timeout: `${stopTimeout}s` },
           { name: 'monitor', interval: '20s', timeout: '60s' },
         ]),
       ]),
+      ...address.resources,
     ],
     constraints: [
       markup('rsc_colocation', { id: `${id}-with-files`, rsc: id, 'with-rsc': MIRROR_FILES, score: 'INFINITY' }),
       order(`${id}-after-files`, [MIRROR_FILES, id]),
       // Only when both are to start: one that fails does not keep the others from serving.
       ...after.map(resourceId).map((other) => order(`${id}-after-${other}`, [other, id], { kind: 'Optional' })),
+      ...address.constraints,
     ],
   };
+}
+
+/**
+ * It comes last and goes first: clients are never refused, they wait. With the prefix of the network it is a secondary address,
+ * so a client on the same server speaks from the server's own, and its connection follows when this one moves.
+ */
+function addressMarkup({ unit, address }: MirroredContribution, meta: Readonly<Record<string, string>>): Told {
+  if (address === undefined) return { resources: [], constraints: [] };
+  const id = addressId(unit);
+  return {
+    resources: [
+      markup('primitive', { id, class: 'ocf', provider: 'heartbeat', type: 'IPaddr2' }, [
+        markup('meta_attributes', { id: `${id}-meta` }, pairs(`${id}-meta`, meta)),
+        attributes(id, { ip: address.ip, cidr_netmask: String(address.prefix) }),
+        operations(id, [
+          { name: 'start', interval: '0s', timeout: '60s' },
+          { name: 'stop', interval: '0s', timeout: '60s' },
+          { name: 'monitor', interval: '20s', timeout: '60s' },
+        ]),
+      ]),
+    ],
+    constraints: [
+      markup('rsc_colocation', { id: `${id}-with-unit`, rsc: id, 'with-rsc': resourceId(unit), score: 'INFINITY' }),
+      order(`${id}-after-unit`, [resourceId(unit), id]),
+    ],
+  };
+}
+
+export function addressId(unit: string): string {
+  return `${resourceId(unit)}-address`;
 }
 
 /** Apart from the clones of units that run on all hosts. */

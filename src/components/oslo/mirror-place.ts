@@ -5,4 +5,6 @@ export const MIRROR_DEVICE = '/dev/drbd0';
 export const MIRROR_DIRECTORY = '/srv/mirror';
 /** Of restores under way: what is done must be known to whichever server has the data. */
 export const MIRROR_MARKS = `${MIRROR_DIRECTORY}/restore`;
+/** Of ext4: the directories that users of the cloud fill, which have a quota together (drbd/room.ts). */
+export const USERS_PROJECT = 1;
 export const MIRROR_FILES = 'mirror-files';

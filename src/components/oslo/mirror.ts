@@ -2,14 +2,17 @@
 // on the other server when this one is lost (mirror-cib.ts). hastack only says what is to run, and restarts what runs with an
 // older configuration.
 import type { Cluster } from '../../model/cluster.ts';
-import type { ClusterContext } from '../../model/component.ts';
+import type { ClusterContext, HostContext } from '../../model/component.ts';
 import type { MemberGroup, MemberState } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
+import { configFile } from '../../resources/config-file.ts';
 import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { runOnce } from '../../resources/run.ts';
+import { movingUnit } from '../../resources/unit.ts';
+import { STARTED_HERE } from '../pacemaker/unit-agent.ts';
 import { resourceId, unitMarkup } from './mirror-cib.ts';
-import { MIRROR_DIRECTORY } from './mirror-place.ts';
+import { MIRROR_DIRECTORY, USERS_PROJECT } from './mirror-place.ts';
 
 export function hasMirror(cluster: Pick<Cluster, 'services'>): boolean {
   return 'drbd' in cluster.services;
@@ -24,12 +27,14 @@ interface Directory {
   readonly name: string;
   readonly owner: string;
   readonly mode?: string;
+  /** Users of the cloud fill it. */
+  readonly ofUsers?: true;
   /** Fills it the first time: a script that is given the directory in `$new`, which takes its name when all is done. */
   readonly fill?: string;
 }
 
 /** A directory on the mirrored file system; made by the host that has it. */
-export function mirroredDirectory({ name, owner, mode = '0750', fill = '' }: Directory): Resource {
+export function mirroredDirectory({ name, owner, mode = '0750', ofUsers, fill = '' }: Directory): Resource {
   const path = `${MIRROR_DIRECTORY}/${name}`;
   return runOnce({
     name: `mirrored-${name}`,
@@ -38,9 +43,34 @@ export function mirroredDirectory({ name, owner, mode = '0750', fill = '' }: Dir
     script: `${sh`new=${`${path}.new`}`}
 rm -rf -- "$new"
 ${sh`install -d -o ${owner} -g ${owner} -m ${mode}`} -- "$new"
+${ofUsers === true ? `chattr -p ${USERS_PROJECT} +P "$new"` : ''}
 ${fill}
 ${sh`sync -f ${MIRROR_DIRECTORY}; mv -T -- "$new" ${path}`}`,
   });
+}
+
+/**
+ * For `ExecStartPre`. Debian numbers most users in the order in which their packages came, so the files that the other server
+ * has written may be somebody else's here.
+ */
+export function takeOver({ name, owner }: Pick<Directory, 'name' | 'owner'>): string {
+  const others = `( ! -user ${owner} -o ! -group ${owner} )`;
+  return `+/usr/bin/find ${MIRROR_DIRECTORY}/${name} ${others} -execdir /usr/bin/chown --no-dereference ${owner}:${owner} {} +`;
+}
+
+/**
+ * A unit that runs only where Pacemaker has started it: Debian's services want their database and broker on the same host, and
+ * would start them while their data are exchanged. And never without the mirror, where it would begin with no data.
+ */
+export function mirroredUnit(ctx: HostContext, name: string, startTimeout: number): readonly Resource[] {
+  return [
+    configFile(ctx, {
+      path: `/etc/systemd/system/${name}.service.d/hastack-mirror.conf`,
+      format: 'systemd',
+      tree: { Unit: { ConditionPathExists: `${STARTED_HERE}/${name}`, AssertPathIsMountPoint: MIRROR_DIRECTORY } },
+    }),
+    movingUnit(name, { startTimeout }),
+  ];
 }
 
 /** A step on one host: Pacemaker starts the unit where the mirror is, after the units before it. */
@@ -121,4 +151,12 @@ timeout 20 crm_mon --one-shot --exclude=all --include=failures,fencing-pending >
 ${sh`echo ${`Pacemaker does not start ${title}`} >&2`}; exit 1
 `,
   };
+}
+
+/**
+ * For the section `Service` of who holds the addresses. One of a pair does all that is done once, and may run instances too: when it
+ * was busy, the check of its balancer came too late, and the addresses left it with all their connections.
+ */
+export function beforeOtherWork(cluster: Pick<Cluster, 'services'>): Readonly<Record<string, string>> {
+  return hasMirror(cluster) ? { Nice: '-10' } : {};
 }

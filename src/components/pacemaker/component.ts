@@ -28,7 +28,7 @@ import { leaveAlone, watchAgain } from './leave-alone.ts';
 import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
 import { AUTHKEY, REMOTE_KEY, remoteNodes } from './remotes.ts';
 import { watchdogFencing } from './watchdog.ts';
-import { AGENT_PATH, UNIT_AGENT, cloneId, unitResource } from './unit-agent.ts';
+import { UNIT_AGENT, agentPath, cloneId, unitResource } from './unit-agent.ts';
 
 /** Seconds until a cluster that starts has a controller: it waits 20 for members that are on their way. */
 const ELECTION_SECONDS = 120;
@@ -79,7 +79,8 @@ function files(ctx: HostContext): readonly Resource[] {
     // The same for the connections to compute hosts.
     file({ path: REMOTE_KEY, content: ctx.secret(AUTHKEY), mode: '0440', group: 'haclient', secret: true }),
     file({ path: COROSYNC_CONF, content: corosyncConf(ctx) }),
-    file({ path: AGENT_PATH, content: UNIT_AGENT, mode: '0755' }),
+    file({ path: agentPath('everywhere'), content: UNIT_AGENT, mode: '0755' }),
+    ...(hasMirror(ctx.cluster) ? [file({ path: agentPath('moving'), content: UNIT_AGENT, mode: '0755' })] : []),
     ...lateJoin(ctx),
     ...passwordScripts(ctx),
   ];

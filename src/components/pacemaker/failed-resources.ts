@@ -12,7 +12,7 @@ import { stateOf } from './cluster-state.ts';
 import type { ClusterState, Failure, ResourceState } from './cluster-state.ts';
 import { readNodes, spokesman } from './evidence.ts';
 import type { NodeEvidence, NodeView } from './evidence.ts';
-import { PROVIDER } from './unit-agent.ts';
+import { AGENTS, PROVIDER } from './unit-agent.ts';
 
 /** A fence device has 20 s to start, and a connection 15, after whatever the cluster is doing. */
 const START_SECONDS = 60;
@@ -47,7 +47,7 @@ function decideResources(views: readonly NodeView[], waited: number): RecoveryVe
   const units = cluster.failures.filter(
     ({ resource, host }) =>
       there.includes(host) &&
-      cluster.resources.some(({ id, agent }) => id === resource && agent === `ocf:${PROVIDER}:unit`),
+      cluster.resources.some(({ id, agent }) => id === resource && agent === `ocf:${PROVIDER}:${AGENTS.everywhere}`),
   );
   const left = cluster.failures
     .filter((failure) => !units.includes(failure) && stateOf(cluster, failure.resource) === undefined)

@@ -5,6 +5,9 @@
 // and is done; a unit that is on its way counts as running. What systemd restarts by itself it still restarts, at once.
 // One that waits is on its way too: for another unit, or at its gate, as MariaDB for its peers. Taken for failed, it would be stopped
 // just when it may go on (measured after power cuts: minutes of that).
+//
+// Under its second name a start is over when the unit has started: for those on a mirror, which come one after the other. The class of
+// Pacemaker 3.0.0 takes a unit for failed whose start waits for another one, and has systemd read all units anew for each.
 // Manual: Open Cluster Framework Resource Agent API 1.1; Pacemaker Explained, "Resource Agents"
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
@@ -12,7 +15,10 @@ import type { ManagedUnit } from '../../model/component.ts';
 import { pairs } from '../../resources/pacemaker.ts';
 
 export const PROVIDER = 'hastack';
-export const AGENT_PATH = `/usr/lib/ocf/resource.d/${PROVIDER}/unit`;
+export const AGENTS = { everywhere: 'unit', moving: 'moving-unit' } as const;
+export const agentPath = (name: keyof typeof AGENTS): string => `/usr/lib/ocf/resource.d/${PROVIDER}/${AGENTS[name]}`;
+/** Has a file for each moving unit that it has started, until it stops it. */
+export const STARTED_HERE = '/run/hastack-started-here';
 
 /** Seconds between two looks. systemd itself sees a dead process at once; this is for units that it has given up. */
 const LOOK_EVERY = 20;
@@ -22,6 +28,8 @@ const STOP_SECONDS = 1800;
 export const UNIT_AGENT = `#!/bin/sh
 # Written by hastack. A systemd unit as a resource of Pacemaker. Exit codes: 0 running, 1 failed, 7 stopped, 3 unknown action.
 unit=$OCF_RESKEY_unit
+# systemd keeps this link while a unit runs or is on its way. To ask it costs ten times as much.
+runs="/run/systemd/units/invocation:\${unit%.service}.service"
 state() {
   case $(systemctl show --property=ActiveState,Job,Result -- "$unit") in
     *Job=[1-9]* | *Result=exec-condition*) echo waiting ;;
@@ -33,6 +41,10 @@ state() {
 case $1 in
   start)
     systemctl reset-failed -- "$unit" 2>/dev/null
+    if [ "$OCF_RESOURCE_TYPE" = ${AGENTS.moving} ]; then
+      mkdir -p ${STARTED_HERE} && : >"${STARTED_HERE}/$unit" && systemctl start -- "$unit" && [ -L "$runs" ] && exit 0
+      exit 1
+    fi
     systemctl start --no-block -- "$unit" || exit 1
     # One that does not come is given time: Pacemaker tries again at once.
     for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
@@ -44,14 +56,16 @@ case $1 in
     done
     exit 1 ;;
   stop)
+    rm -f -- "${STARTED_HERE}/$unit"
     systemctl stop -- "$unit" || exit 1
     # It waits no longer.
     systemctl reset-failed -- "$unit" 2>/dev/null ;;
   monitor)
-    # systemd keeps this link while a unit runs or is on its way. To ask it costs ten times as much.
-    [ ! -L "/run/systemd/units/invocation:\${unit%.service}.service" ] || exit 0
+    [ ! -L "$runs" ] || exit 0
     case $(state) in
       inactive) exit 7 ;;
+      # Another unit may want it where it cannot run.
+      waiting) [ "$OCF_RESOURCE_TYPE" != ${AGENTS.moving} ] || [ -e "${STARTED_HERE}/$unit" ] || exit 7 ;;
       # The first look at a host asks only what runs there.
       failed) [ "\${OCF_RESKEY_CRM_meta_interval:-0}" = 0 ] && exit 7; exit 1 ;;
     esac ;;
@@ -59,7 +73,7 @@ case $1 in
 <?xml version="1.0"?>
 <resource-agent name="unit" version="1.0">
   <version>1.1</version>
-  <longdesc lang="en">Starts, watches and stops a systemd unit without waiting until it has started.</longdesc>
+  <longdesc lang="en">Starts, watches and stops a systemd unit.</longdesc>
   <shortdesc lang="en">systemd unit</shortdesc>
   <parameters>
     <parameter name="unit" unique-group="unit" required="1">
@@ -95,7 +109,7 @@ export function unitResource(unit: ManagedUnit): Markup {
       { id: `${id}-meta` },
       pairs(`${id}-meta`, { ...META, 'clone-max': String(unit.hosts.length) }),
     ),
-    markup('primitive', { id, class: 'ocf', provider: PROVIDER, type: 'unit' }, [
+    markup('primitive', { id, class: 'ocf', provider: PROVIDER, type: AGENTS.everywhere }, [
       markup('instance_attributes', { id: `${id}-unit` }, pairs(`${id}-unit`, { unit: unit.name })),
       markup('operations', {}, [
         operation('start', { interval: '0s', timeout: '60s' }),

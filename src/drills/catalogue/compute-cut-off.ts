@@ -12,6 +12,7 @@ const drill: Drill = {
   fault: 'host-isolated',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
   probes: ['instance-ping', 'instance-records'],
+  neighbours: true,
   target: ({ instance, hosts }) =>
     instance === undefined || hosts.includes(instance.host) ? undefined : instance.host,
   wants: 'the host of an instance, and no controller',

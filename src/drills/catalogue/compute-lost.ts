@@ -13,6 +13,7 @@ const drill: Drill = {
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
   // That the APIs go on shows compute-off; on twins their probes take the processor from what is measured here.
   probes: ['instance-ping', 'instance-records'],
+  neighbours: true,
   target: ({ instance, hosts }) =>
     instance === undefined || hosts.includes(instance.host) ? undefined : instance.host,
   wants: 'the host of an instance, and no controller',

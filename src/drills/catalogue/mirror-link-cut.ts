@@ -3,6 +3,7 @@ import { hasMirror } from '../../components/oslo/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { bothWrite } from '../faults/evidence.ts';
 import { mayBeFenced } from '../faults/fenced.ts';
+import { bothWrote } from '../faults/kernel-log.ts';
 import { partitionFrom } from '../faults/network-faults.ts';
 
 const drill: Drill = {
@@ -25,6 +26,7 @@ const drill: Drill = {
   },
   limits: () => ({}),
   duringFault: ({ hosts, placement }) => bothWrite(hosts, placement.members('drbd')),
+  afterwards: bothWrote,
   findsHarm: true,
   holdSeconds: 30,
   holdAtMostSeconds: 300,

@@ -3,6 +3,7 @@ import { witnessOf } from '../../components/oslo/witness.ts';
 import type { Drill } from '../drill.ts';
 import { bothWrite } from '../faults/evidence.ts';
 import { mayBeFenced } from '../faults/fenced.ts';
+import { bothWrote } from '../faults/kernel-log.ts';
 import { cutNic, internalNetwork } from '../faults/network-faults.ts';
 
 const drill: Drill = {
@@ -22,6 +23,7 @@ const drill: Drill = {
     mayBeFenced({ actions, hosts, clock }, host, cutNic({ hosts, cluster, host }, internalNetwork(cluster))),
   limits: () => ({}),
   duringFault: ({ hosts, placement }) => bothWrite(hosts, placement.members('drbd')),
+  afterwards: bothWrote,
   findsHarm: true,
   holdSeconds: 30,
   holdAtMostSeconds: 300,

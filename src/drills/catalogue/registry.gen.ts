@@ -37,6 +37,7 @@ import mirrorDiskLost from './mirror-disk-lost.ts';
 import mirrorLinkCut from './mirror-link-cut.ts';
 import mirrorPrimaryNicCut from './mirror-primary-nic-cut.ts';
 import mirrorPrimaryOff from './mirror-primary-off.ts';
+import mirrorShareMoved from './mirror-share-moved.ts';
 import mirrorSplitBrain from './mirror-split-brain.ts';
 import networkHostOff from './network-host-off.ts';
 import networkLossy from './network-lossy.ts';
@@ -100,6 +101,7 @@ export const DRILLS = [
   mirrorLinkCut,
   mirrorPrimaryNicCut,
   mirrorPrimaryOff,
+  mirrorShareMoved,
   mirrorSplitBrain,
   networkHostOff,
   networkLossy,
@@ -164,6 +166,7 @@ export type DrillId =
   | 'mirror-link-cut'
   | 'mirror-primary-nic-cut'
   | 'mirror-primary-off'
+  | 'mirror-share-moved'
   | 'mirror-split-brain'
   | 'network-host-off'
   | 'network-lossy'

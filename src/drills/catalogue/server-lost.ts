@@ -7,16 +7,20 @@ const drill: Drill = {
   name: 'server-lost',
   title: 'A server that does everything is lost, its instances run again elsewhere',
   description:
-    'Cuts the power of a controller that runs an instance and leaves it off: the instance must answer again from another host.',
+    'Cuts the power of a controller that runs an instance and leaves it off: the instance must answer again from another host, with all that it wrote.',
   fault: 'host-power-off',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
-  probes: ['instance-ping', 'http-get', 'token-issue'],
-  target: ({ instance, hosts }) =>
-    instance !== undefined && hosts.includes(instance.host) ? instance.host : undefined,
+  probes: ['instance-ping', 'instance-records', 'token-issue', 'mariadb-set'],
+  // Of a pair the one with the mirror, with which all else is lost too.
+  target: ({ instance, hosts, writer, members }) =>
+    (members('drbd').length > 0 ? [writer] : hosts).find((host) => host === instance?.host),
   wants: 'a controller that runs an instance',
   makeFault: ({ actions }, host) => powerOff(actions, host),
   // Its services move first: the database, the broker, and whoever decides for the cluster.
-  limits: () => ({ 'instance-ping': { median: 120, worst: 180 } }),
+  limits: () => ({
+    'instance-ping': { median: 120, worst: 180 },
+    'instance-records': { median: 120, worst: 180 },
+  }),
   afterwards: ranTwice,
   findsHarm: true,
   holdSeconds: 20,

@@ -5,12 +5,14 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { fakeClock } from '../../lib/fake-clock.ts';
 import { HastackError } from '../../model/error.ts';
+import type { FaultContext } from '../drill.ts';
 import type { DrillHosts } from '../hosts.ts';
 import { shellHosts } from '../testing/shell-hosts.ts';
 import { loseDisk } from './disk-lost.ts';
 import { bothWrite } from './evidence.ts';
 import type { Fault } from './fault.ts';
 import { mayBeFenced } from './fenced.ts';
+import { bothWrote, lostLocks } from './kernel-log.ts';
 import { leavesItToPeople, splitBrain } from './split-brain.ts';
 import { staggeredReturn } from './staggered-return.ts';
 
@@ -169,5 +171,30 @@ describe('power of a pair', () => {
     const cut = { heal: async () => void seen.push('healed') } as unknown as Fault;
     await Promise.all([mayBeFenced({ ...at, hosts }, 'srv1', cut).heal(), at.clock.runAll()]);
     expect(seen).toEqual(['on srv1 0', 'on srv1 0.5', 'healed']);
+  });
+});
+
+describe('what kernels have logged', () => {
+  const after = (journalctl: string): FaultContext =>
+    ({
+      hosts: shellHosts(`journalctl() { ${journalctl}; }`, calls),
+      clock: fakeClock(),
+      began: 0,
+      placement: { members: () => ['srv1', 'srv2'], instance: { host: 'srv2' } },
+    }) as unknown as FaultContext;
+  const CALM = 'echo "drbd mirror: Handshake successful"; echo "NFSD: starting 20-second grace period"';
+
+  it('tells that both servers wrote', async () => {
+    expect(await bothWrote(after(CALM))).toBeUndefined();
+    expect(await bothWrote(after('echo "block drbd0: Split-Brain detected but unresolved"'))).toContain('both wrote');
+  });
+
+  it('tells that disks of instances give errors', async () => {
+    expect(await lostLocks(after(CALM))).toBeUndefined();
+    expect(await lostLocks(after('echo "NFS: 10.10.10.9: lost 2 locks"'))).toContain('srv2 get errors');
+  });
+
+  it('takes a log that cannot be read for no proof', async () => {
+    await expect(bothWrote(after('return 1'))).rejects.toThrow(HastackError);
   });
 });

@@ -3,6 +3,7 @@
 // Manuals: https://docs.openstack.org/glance/2025.1/, https://docs.openstack.org/cinder/2025.1/, https://docs.ceph.com
 import { atLeast } from '../../model/failure.ts';
 import type { FailureRule, PlacedRule } from '../../model/failure.ts';
+import { volumesAreShared } from '../../model/mirror-share.ts';
 import { seconds } from '../../model/seconds.ts';
 import { api, interruption, placed, serverOf, textOption } from './context.ts';
 import type { RuleContext } from './context.ts';
@@ -38,6 +39,10 @@ function volumeStore(ctx: RuleContext, store: string): readonly PlacedRule[] {
   const named = { id: 'volume-store', title: store === 'nfs' ? 'nfs server for volumes' : 'volumes on local disks' };
   if (store === 'ceph') return [];
   const pair = 'drbd' in ctx.cluster.services;
+  if (volumesAreShared(ctx.cluster)) {
+    const rule = { needs: atLeast(1), passive: true, requires: ['mirror-share'], interruption: {} };
+    return [placed(ctx, { ...named, title: 'volumes on the mirror' }, rule), movingVolumeService(ctx)];
+  }
   if (store === 'nfs') {
     return [{ ...shared(ctx, named, store), capabilities: ['disk-io'] }, ...(pair ? [movingVolumeService(ctx)] : [])];
   }
@@ -52,7 +57,7 @@ function volumeStore(ctx: RuleContext, store: string): readonly PlacedRule[] {
       survives: ['process-killed', 'process-frozen'],
       capabilities: ['disk-io'],
       part: 'the volumes on the failed hosts',
-      improve: `a volume on one disk of one host is gone with either: services: { cinder: ${pair ? '{ store: nfs, server: ... }, on neither of the two' : '{ store: ceph }'} }`,
+      improve: `a volume on one disk of one host is gone with either: services: { ${pair ? 'drbd: { share: ADDRESS }' : 'cinder: { store: ceph }'} }`,
     }),
   ];
 }

@@ -3,6 +3,7 @@
 // Manuals: corosync.conf(5), https://clusterlabs.org/projects/pacemaker/doc/, https://linbit.com/drbd-user-guide/
 import { atLeast, majority } from '../../model/failure.ts';
 import type { FailureRule, FaultKind, Interruption, Need, PlacedRule, Term } from '../../model/failure.ts';
+import { SHARE_TIMES, shareAddress } from '../../model/mirror-share.ts';
 import { seconds } from '../../model/seconds.ts';
 import { interruption, placed, textOption } from './context.ts';
 import type { RuleContext } from './context.ts';
@@ -201,6 +202,7 @@ export function drbd(ctx: RuleContext): readonly PlacedRule[] {
       },
     ),
     link(ctx),
+    ...(shareAddress(ctx.cluster) === undefined ? [] : [share(ctx)]),
     placed(
       ctx,
       { id: 'drbd-mirror', title: 'mirrored disks' },
@@ -216,6 +218,26 @@ export function drbd(ctx: RuleContext): readonly PlacedRule[] {
       },
     ),
   ];
+}
+
+/** Guests of the other server wait for their disks, and get no error. */
+function share(ctx: RuleContext): PlacedRule {
+  const served: Term = {
+    name: 'the NFS server starts, and its clients find it',
+    seconds: seconds(1, SHARE_TIMES.lease / 2, SHARE_TIMES.grace),
+    source: 'nfs.conf lease-time, grace-time; ocf:heartbeat:IPaddr2',
+  };
+  return placed(
+    ctx,
+    { id: 'mirror-share', title: 'disks of instances on the mirror' },
+    {
+      ...takeover(ctx, ...MIRROR, served),
+      passive: true,
+      requires: ['pacemaker', 'drbd'],
+      uses: ['storage'],
+      capabilities: ['disk-io'],
+    },
+  );
 }
 
 /** When the server that serves loses its link, somebody else must say so: the other one only knows that it hears nothing. */

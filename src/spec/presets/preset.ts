@@ -1,8 +1,7 @@
 // What a preset is: which services run on which roles, and the commented spec that `hastack init` writes.
 import type { ServiceOptions } from '../../model/cluster.ts';
 import { own } from '../lookup.ts';
-import { SERVICES, isDeployable } from '../services.ts';
-import type { ClusterSpec } from '../schema.ts';
+import { SERVICES } from '../services.ts';
 import type { ServiceName } from '../services.ts';
 import type { Placement } from '../services/service.ts';
 import type { PresetName } from './names.ts';
@@ -27,8 +26,6 @@ export interface Preset {
   readonly services: Readonly<Partial<Record<ServiceName, Placement>>>;
   /** Options its services have unless the spec says otherwise. */
   readonly options?: Readonly<Partial<Record<ServiceName, ServiceOptions>>>;
-  /** Where this version lacks a service of it: what to write to deploy such hosts all the same. */
-  readonly instead?: string;
   /** Rules whose findings in what is rendered are inherent to the shape, each with the reason. */
   readonly inherent?: Readonly<Record<string, string>>;
   readonly text: (answers: InitAnswers) => string;
@@ -36,11 +33,6 @@ export interface Preset {
 
 export function servicesOf(preset: Preset): readonly ServiceName[] {
   return Object.keys(preset.services) as readonly ServiceName[];
-}
-
-/** Services of the preset that this version does not deploy. A spec that leaves them out can be deployed. */
-export function missingServices(preset: Preset, spec: Pick<ClusterSpec, 'services'> = {}): readonly ServiceName[] {
-  return servicesOf(preset).filter((service) => !isDeployable(service) && own(spec.services, service) !== false);
 }
 
 export function placementOf(preset: Preset, service: ServiceName): Placement {

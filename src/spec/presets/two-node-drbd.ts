@@ -23,7 +23,9 @@ export const twoNodeDrbd: Preset = {
     placement: BOTH,
     nova: BOTH,
     neutron: BOTH,
+    cinder: BOTH,
     horizon: BOTH,
+    'instance-ha': BOTH,
   },
   // One of each, on the mirrored file system; the other server takes over with the data.
   options: {
@@ -31,8 +33,13 @@ export const twoNodeDrbd: Preset = {
     rabbitmq: { mode: 'active-standby' },
     glance: { mode: 'active-standby' },
   },
-  instead:
-    'This version has no highly available cloud for two servers alone. With the third machine it has: write preset: three-controllers, engine: keepalived, the roles database and messaging on all three hosts, and services: { glance: { store: file, hosts: [srv1] } }.',
+  inherent: {
+    HA02: 'the port of MariaDB is open only where Pacemaker has started it, on the mirror',
+    MQ20: 'one broker at a time, which finds its data on the mirror under one name',
+    OS03: 'the directory of images is on the mirror',
+    OS05: 'one volume service at a time, which Pacemaker starts where the mirror is',
+    OS12: 'one database of OVN at a time, on the mirror: the two are no cluster',
+  },
   text: (answers) => {
     const site = text.siteOf(answers);
     return text.document(
@@ -62,7 +69,7 @@ export const twoNodeDrbd: Preset = {
             index: 12,
             bmc: true,
           },
-          { name: 'tie1', roles: ['arbiter'], rack: 'r3', power: 'a', index: 13 },
+          { name: 'tie1', roles: ['arbiter'], rack: 'r3', power: 'c', index: 13 },
         ],
         ['The arbiter holds no data; any small machine on a third power feed will do.'],
       ),
@@ -70,8 +77,11 @@ export const twoNodeDrbd: Preset = {
       text.options(site, ['horizon: { vip: public }', 'neutron: { backend: ovn }'], {
         host: 'srv1',
         needed: [
-          '# the empty disk of each server that is mirrored: hastack plan shows it before anything is written',
-          'drbd: { devices: { empty: true } }',
+          'drbd:',
+          '  # the empty disk of each server that is mirrored: hastack plan shows it before anything is written',
+          '  devices: { empty: true }',
+          '  # a free address, at which both servers reach the disks of instances and the volumes on the mirror',
+          `  share: ${text.at(site.data, 9)}`,
         ],
       }),
     );

@@ -10,9 +10,9 @@ export default specRule({
   impact: 'The deployment would stop half-way, when the tables are to be made.',
   source: 'what this version can deploy',
   reads: ['hosts', 'services', 'preset'],
-  check: ({ cluster, deployable }) => {
+  check: ({ cluster }) => {
     const members = membersOf(cluster, 'galera') ?? [];
-    if (!deployable || members.length === 0) return [];
+    if (members.length === 0) return [];
     const apart = WITH_TABLES.filter((service) => {
       const hosts = membersOf(cluster, service) ?? [];
       return hosts.length > 0 && !hosts.some((host) => members.includes(host));

@@ -15,9 +15,9 @@ export default specRule({
   impact: 'Images are not found by most requests, and booting an instance from them fails at random.',
   source: 'Glance administration guide, "Multi store support", filesystem_store_datadir',
   reads: ['hosts', 'services', 'preset'],
-  check: ({ spec, cluster, deployable }) => {
+  check: ({ spec, cluster }) => {
     const hosts = membersOf(cluster, 'glance') ?? [];
-    if (hosts.length === 0 || !deployable) return [];
+    if (hosts.length === 0) return [];
     const asked = own(spec.services, 'glance');
     const at = typeof asked === 'object' ? { path: ['services', 'glance'], on: 'key' as const } : { path: ['preset'] };
     return storeFaults(cluster, hosts).map((fault) => ({ ...at, ...fault }));

@@ -1,9 +1,8 @@
 // What this version of hastack knows but cannot deploy yet: said before anybody waits for it.
 import { SERVICES, SERVICE_NAMES, isDeployable } from '../services.ts';
 import type { ServiceName } from '../services.ts';
-import { missingServices, servicesOf } from '../presets/preset.ts';
+import { servicesOf } from '../presets/preset.ts';
 import { waitsForCompute, waitsForStore } from '../resolve-services.ts';
-import { listed } from '../../lib/text.ts';
 import { own } from '../lookup.ts';
 import type { Hit, RuleInput } from './rule.ts';
 import { specRule } from './rule.ts';
@@ -14,35 +13,13 @@ export default specRule({
   impact: 'It is left out: what needs it is not there for users.',
   source: 'the list of services of this version',
   reads: ['preset', 'services', 'hosts'],
-  check: (input) => [
-    ...presetHits(input),
-    ...withoutCompute(input),
-    ...withoutStore(input),
-    ...serviceHits(input),
-    ...optionHits(input),
-  ],
+  check: (input) => [...withoutCompute(input), ...withoutStore(input), ...serviceHits(input), ...optionHits(input)],
 });
 
-function presetHits({ spec, preset }: RuleInput): readonly Hit[] {
-  const missing = missingServices(preset, spec);
-  if (missing.length === 0) return [];
-  return [
-    {
-      path: ['preset'],
-      severity: 'critical',
-      message: `The preset ${preset.name} cannot be deployed by this version yet; it lacks ${listed(missing)}.`,
-      impact: 'plan, apply, rehearse and lab up refuse it; check, simulate and audit work.',
-      remediation:
-        preset.instead ??
-        `Leave ${missing.length === 1 ? 'it' : 'them'} out: services: { ${missing.map((name) => `${name}: false`).join(', ')} }.`,
-    },
-  ];
-}
-
-/** Deployable, but the cluster has no hosts for instances. */
-function withoutCompute({ spec, cluster, preset, deployable }: RuleInput): readonly Hit[] {
+/** The cluster has no hosts for instances. */
+function withoutCompute({ spec, cluster, preset }: RuleInput): readonly Hit[] {
   const left = servicesOf(preset).filter((name) => isDeployable(name) && waitsForCompute(spec, cluster.hosts, name));
-  if (!deployable || left.length === 0) return [];
+  if (left.length === 0) return [];
   return [
     {
       path: ['preset'],
@@ -54,28 +31,28 @@ function withoutCompute({ spec, cluster, preset, deployable }: RuleInput): reado
 }
 
 /** There are hosts for instances, but no place for volumes. */
-function withoutStore({ spec, cluster, preset, deployable }: RuleInput): readonly Hit[] {
+function withoutStore({ spec, cluster, preset }: RuleInput): readonly Hit[] {
   const left = servicesOf(preset).filter(
     (name) => isDeployable(name) && waitsForStore(spec, preset, name) && !waitsForCompute(spec, cluster.hosts, name),
   );
-  if (!deployable || left.length === 0) return [];
+  if (left.length === 0) return [];
   return [
     {
       path: ['preset'],
       severity: 'info',
       message: `Nothing says where volumes are kept, so ${left.join(', ')} is left out.`,
-      remediation:
-        'Name Ceph with the disks it may take, services: { ceph: { devices: [...] }, etcd: true }, or another store: services: { cinder: { store: nfs, server: ... } }.',
+      remediation: `${
+        'drbd' in cluster.services
+          ? 'Put them on the mirror, with a free address: services: { drbd: { share: ... } }'
+          : 'Name Ceph with the disks it may take, services: { ceph: { devices: [...] }, etcd: true }'
+      }, or another store: services: { cinder: { store: nfs, server: ... } }.`,
     },
   ];
 }
 
-/** Those of the preset were named with it. */
-function serviceHits({ spec, preset }: RuleInput): readonly Hit[] {
-  const told = missingServices(preset, spec);
+function serviceHits({ spec }: RuleInput): readonly Hit[] {
   return SERVICE_NAMES.filter(
-    (name) =>
-      !isDeployable(name) && !told.includes(name) && ![undefined, false].includes(asBoolean(own(spec.services, name))),
+    (name) => !isDeployable(name) && ![undefined, false].includes(asBoolean(own(spec.services, name))),
   ).map((name) => ({
     path: ['services', name],
     on: 'key',
@@ -89,13 +66,13 @@ function asBoolean(asked: unknown): boolean | undefined {
 }
 
 /** Options of deployed services that no component follows yet. */
-function optionHits({ spec, deployable }: RuleInput): readonly Hit[] {
-  if (!deployable) return [];
+function optionHits({ spec, preset }: RuleInput): readonly Hit[] {
   return SERVICE_NAMES.filter(isDeployable).flatMap((name) => {
     const asked = own(spec.services, name);
     if (typeof asked !== 'object') return [];
     return Object.entries(asked).flatMap(([option, value]) => {
-      if (option === 'mode' && value !== 'active-active') return [modeHit(name, String(value))];
+      if (option === 'mode' && value !== 'active-active' && value !== own(preset.options, name)?.['mode'])
+        return [modeHit(name, String(value))];
       return option === 'vip' && SERVICES[name].atVip !== true ? [vipHit(name)] : [];
     });
   });

@@ -9,7 +9,7 @@ export default specRule({
   impact: 'Pacemaker tolerates no more failures than without the device, or fewer.',
   source: 'corosync-qdevice(8), "ffsplit"; votequorum(5), "two_node"',
   reads: ['hosts', 'services', 'availability', 'preset'],
-  check: (input) => (input.deployable ? judge(input) : []),
+  check: judge,
 });
 
 function judge({ spec, cluster }: RuleInput): readonly Hit[] {

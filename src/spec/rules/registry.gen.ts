@@ -36,6 +36,7 @@ import reserveRoom from './reserve-room.ts';
 import roleWithoutEffect from './role-without-effect.ts';
 import routerIdCollision from './router-id-collision.ts';
 import serviceWithoutHosts from './service-without-hosts.ts';
+import shareOutsideNetwork from './share-outside-network.ts';
 import sharedInterface from './shared-interface.ts';
 import singleFailureDomain from './single-failure-domain.ts';
 import standbyWithoutMirror from './standby-without-mirror.ts';
@@ -89,6 +90,7 @@ export const SPEC_RULES = [
   roleWithoutEffect,
   routerIdCollision,
   serviceWithoutHosts,
+  shareOutsideNetwork,
   sharedInterface,
   singleFailureDomain,
   standbyWithoutMirror,
@@ -143,6 +145,7 @@ export type SpecRuleFile =
   | 'role-without-effect'
   | 'router-id-collision'
   | 'service-without-hosts'
+  | 'share-outside-network'
   | 'shared-interface'
   | 'single-failure-domain'
   | 'standby-without-mirror'

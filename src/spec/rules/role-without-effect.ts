@@ -13,9 +13,7 @@ export default specRule({
   impact: 'Nothing comes to the host for it, although somebody meant it to.',
   source: 'the presets: hastack init --preset',
   reads: ['hosts', 'services', 'preset'],
-  check: (input) =>
-    // What another preset lacks is told at the preset.
-    input.deployable ? ROLES.flatMap((role) => judge(input, role)) : [],
+  check: (input) => ROLES.flatMap((role) => judge(input, role)),
 });
 
 /** Services that run where the role is. Control, compute and network always bring something. */

@@ -11,8 +11,6 @@ export interface RuleInput {
   readonly spec: ClusterSpec;
   readonly cluster: Cluster;
   readonly preset: Preset;
-  /** This version has every service of the preset that the spec does not leave out. */
-  readonly deployable: boolean;
   /** Texts of the files that the spec names, by path; undefined for one that is not there. Absent: nobody looked. */
   readonly files?: ReadonlyMap<string, string | undefined>;
 }

@@ -5,7 +5,7 @@ import type { SpecPath } from '../positions.ts';
 import type { ClusterSpec } from '../schema.ts';
 
 export interface UsedAddress {
-  readonly kind: 'host' | 'vip' | 'gateway';
+  readonly kind: 'host' | 'vip' | 'gateway' | 'share';
   /** For messages: `the host ctl1`. */
   readonly owner: string;
   readonly network: string;
@@ -14,7 +14,7 @@ export interface UsedAddress {
 }
 
 export function usedAddresses(spec: ClusterSpec): readonly UsedAddress[] {
-  return [...hostAddresses(spec), ...vipAddresses(spec), ...gateways(spec)];
+  return [...hostAddresses(spec), ...vipAddresses(spec), ...gateways(spec), ...share(spec)];
 }
 
 export function hostAddresses(spec: ClusterSpec): readonly UsedAddress[] {
@@ -53,6 +53,16 @@ function gateways(spec: ClusterSpec): readonly UsedAddress[] {
           },
         ],
   );
+}
+
+/** Its network is the one that carries the storage, which the spec need not name. */
+function share({ services }: ClusterSpec): readonly UsedAddress[] {
+  const drbd = own(services, 'drbd');
+  const address = typeof drbd === 'object' ? own(drbd, 'share') : undefined;
+  if (typeof address !== 'string') return [];
+  return [
+    { kind: 'share', owner: 'the share of the mirror', network: '', address, path: ['services', 'drbd', 'share'] },
+  ];
 }
 
 /** An address of a network that nothing has, to be shown as an example. */

@@ -10,9 +10,9 @@ export default specRule({
   impact: 'No volume can be made.',
   source: 'https://docs.openstack.org/cinder/2025.1/contributor/high_availability.html',
   reads: ['hosts', 'services', 'preset'],
-  check: ({ spec, cluster, deployable }) => {
+  check: ({ spec, cluster }) => {
     const cinder = own(cluster.services, 'cinder');
-    if (cinder === undefined || !deployable) return [];
+    if (cinder === undefined) return [];
     // Where the spec names it, else where its store is named, else the preset.
     const named = ['cinder', 'ceph'].find((name) => own(spec.services, name as 'cinder') !== undefined);
     const path = named === undefined ? ['preset'] : ['services', named];

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
-import { WORKERS, mode, workers } from './shared.ts';
+import { FEW_PROCESSORS, WORKERS, mode, workers } from './shared.ts';
 
 export default service({
   title: 'Cinder (volumes)',
@@ -28,6 +28,15 @@ export default service({
       .describe('nfs: server and path of the export, `10.10.10.50:/cinder`.'),
     volumeGroup: value.reference.optional().describe('lvm: the volume group, on each of its hosts.'),
   },
-  onTrial: { store: ['nfs', 'lvm'] },
-  profiles: WORKERS,
+  onTrial: { store: ['lvm'] },
+  profiles: [
+    ...WORKERS,
+    {
+      for: 'twin',
+      in: ['cinder.conf', 'DEFAULT'],
+      // For NFS and LVM it starts Python several times for each look.
+      set: { backend_stats_polling_interval: 600 },
+      why: FEW_PROCESSORS,
+    },
+  ],
 });

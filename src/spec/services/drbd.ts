@@ -1,16 +1,21 @@
 // Disks mirrored between two servers.
 import { devices } from '../schema/disks.ts';
+import * as value from '../schema/values.ts';
 import { service } from './service.ts';
 
 export default service({
   title: 'DRBD',
-  planned: true,
   files: ['drbd.conf', 'global_common.conf'],
   options: {
     devices: devices
       .optional()
       .describe(
         'The empty disk of each server that is mirrored: its path, or a rule that fits one disk. A host may have its own.',
+      ),
+    share: value.address
+      .optional()
+      .describe(
+        'A free address on the storage network. Disks of instances and volumes are then on the mirror, and all compute hosts reach them there.',
       ),
   },
   profiles: [

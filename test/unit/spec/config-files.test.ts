@@ -26,8 +26,9 @@ function overridable(): ReadonlySet<string> {
   const otherwise = { neutron: { backend: 'ovs' }, glance: { store: 'nfs', server: '10.10.10.50:/glance' } };
   const pacemaker = { pacemaker: { hosts: services['galera']?.['hosts'] } };
   const controllers = { hosts: ['ctl1', 'ctl2', 'ctl3'] };
+  const pair = { drbd: { hosts: ['ctl1', 'ctl2'] }, mariadb: { hosts: ['ctl1', 'ctl2'] }, ...pacemaker };
   const monitored = { galera: controllers, exporters: controllers, monitoring: {} };
-  for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, monitored]) {
+  for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, pair, monitored]) {
     const cluster = cloudCluster({ overrides: { all, hosts: {} }, services: { ...services, ...options } });
     const deployed = clusterComponents(cluster, COMPONENTS);
     desiredState(cluster, deployed, fakeIdentity(cluster, deployed));

@@ -3,18 +3,19 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { checkSpec } from '../../../src/spec/check.ts';
-import { initText, listPresets } from '../../../src/spec/init.ts';
+import { initText } from '../../../src/spec/init.ts';
+import { PRESET_NAMES } from '../../../src/spec/presets/names.ts';
 
 const FOLDER = new URL('../../../examples/', import.meta.url);
 
 describe('examples', () => {
-  it.each(listPresets().map(({ name }) => name))('%s is what init writes', (name) => {
+  it.each(PRESET_NAMES)('%s is what init writes', (name) => {
     expect(readFileSync(new URL(`${name}.yaml`, FOLDER), 'utf8')).toBe(initText(name, {}));
   });
 
   it('pass check, but for what cannot be deployed', () => {
     const files = readdirSync(FOLDER).filter((file) => file.endsWith('.yaml'));
-    expect(files.length).toBeGreaterThanOrEqual(listPresets().length);
+    expect(files.length).toBeGreaterThanOrEqual(PRESET_NAMES.length);
     for (const file of files) {
       const { cluster, findings } = checkSpec(readFileSync(new URL(file, FOLDER), 'utf8'), file);
       expect(cluster, file).toBeDefined();

@@ -94,17 +94,6 @@ const SERVICES: readonly RuleCase[] = [
     follow: [['swift: true', 'swift: false']],
   },
   {
-    rule: 'on-trial',
-    why: 'instances of controllers that run elsewhere',
-    edits: [
-      ['  keystone: {', '  instance-ha: true\n  glance: { store: file, hosts: [ctl1] }\n  keystone: {'],
-      ['ctl1: { roles: [control, network]', 'ctl1: { roles: [control, network, compute]'],
-    ],
-    line: 'instance-ha:',
-    says: /not yet rehearsed how instances of controllers run elsewhere, here ctl1/,
-    follow: [['instance-ha: true', 'instance-ha: false']],
-  },
-  {
     rule: 'not-deployable',
     why: 'an option that nothing follows',
     edits: [['mode: active-active', 'mode: single']],
@@ -113,20 +102,12 @@ const SERVICES: readonly RuleCase[] = [
     follow: [['{ mode: single }', '{}']],
   },
   {
-    rule: 'not-deployable',
-    why: 'a preset',
-    edits: [
-      ['release: epoxy', 'release: epoxy\npreset: two-node-drbd'],
-      ['  tiers:', '  engine: keepalived\n  tiers:'],
-    ],
-    line: 'preset: two-node-drbd',
-    says: /two-node-drbd cannot be deployed .* lacks /,
-    follow: [
-      [
-        '  keystone: {',
-        '  drbd: false\n  mariadb: false\n  qdevice: false\n  galera: true\n  keepalived: true\n  keystone: {',
-      ],
-    ],
+    rule: 'share-outside-network',
+    why: 'an address of another network',
+    edits: [['  keystone: {', '  drbd: { share: 192.0.2.9 }\n  keystone: {']],
+    line: 'drbd:',
+    says: /192.0.2.9 is no address of a host in .*, which carries the storage/,
+    follow: [['192.0.2.9', '10.2.0.99']],
   },
   {
     rule: 'promise-not-kept',

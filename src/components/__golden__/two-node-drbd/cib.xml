@@ -8,6 +8,7 @@
     <nvpair id="fence-srv1-board-username" name="username" value="admin"/>
     <nvpair id="fence-srv1-board-password_script" name="password_script" value="/etc/hastack/fencing/srv1"/>
     <nvpair id="fence-srv1-board-pcmk_host_list" name="pcmk_host_list" value="srv1"/>
+    <nvpair id="fence-srv1-board-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
     <nvpair id="fence-srv1-board-ssl_insecure" name="ssl_insecure" value="1"/>
   </instance_attributes>
   <operations>
@@ -24,6 +25,7 @@
     <nvpair id="fence-srv2-board-username" name="username" value="admin"/>
     <nvpair id="fence-srv2-board-password_script" name="password_script" value="/etc/hastack/fencing/srv2"/>
     <nvpair id="fence-srv2-board-pcmk_host_list" name="pcmk_host_list" value="srv2"/>
+    <nvpair id="fence-srv2-board-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
     <nvpair id="fence-srv2-board-ssl_insecure" name="ssl_insecure" value="1"/>
   </instance_attributes>
   <operations>
@@ -84,7 +86,8 @@
     <nvpair id="mirror-files-options-device" name="device" value="/dev/drbd0"/>
     <nvpair id="mirror-files-options-directory" name="directory" value="/srv/mirror"/>
     <nvpair id="mirror-files-options-fstype" name="fstype" value="ext4"/>
-    <nvpair id="mirror-files-options-options" name="options" value="noatime"/>
+    <nvpair id="mirror-files-options-options" name="options" value="noatime,prjquota"/>
+    <nvpair id="mirror-files-options-force_unmount" name="force_unmount" value="safe"/>
   </instance_attributes>
   <operations>
     <op id="mirror-files-start" name="start" interval="0s" timeout="120s"/>
@@ -92,61 +95,124 @@
     <op id="mirror-files-monitor" name="monitor" interval="20s" timeout="60s"/>
   </operations>
 </primitive>
-<primitive id="mirror-mariadb" class="systemd" type="mariadb">
+<primitive id="mirror-mariadb" class="ocf" provider="hastack" type="moving-unit">
   <meta_attributes id="mirror-mariadb-meta">
     <nvpair id="mirror-mariadb-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
     <nvpair id="mirror-mariadb-meta-migration-threshold" name="migration-threshold" value="3"/>
     <nvpair id="mirror-mariadb-meta-failure-timeout" name="failure-timeout" value="600s"/>
     <nvpair id="mirror-mariadb-meta-priority" name="priority" value="5"/>
   </meta_attributes>
+  <instance_attributes id="mirror-mariadb-options">
+    <nvpair id="mirror-mariadb-options-unit" name="unit" value="mariadb"/>
+  </instance_attributes>
   <operations>
     <op id="mirror-mariadb-start" name="start" interval="0s" timeout="600s"/>
     <op id="mirror-mariadb-stop" name="stop" interval="0s" timeout="300s"/>
     <op id="mirror-mariadb-monitor" name="monitor" interval="20s" timeout="60s"/>
   </operations>
 </primitive>
-<primitive id="mirror-glance-api" class="systemd" type="glance-api">
-  <meta_attributes id="mirror-glance-api-meta">
-    <nvpair id="mirror-glance-api-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
-    <nvpair id="mirror-glance-api-meta-migration-threshold" name="migration-threshold" value="3"/>
-    <nvpair id="mirror-glance-api-meta-failure-timeout" name="failure-timeout" value="600s"/>
-  </meta_attributes>
-  <operations>
-    <op id="mirror-glance-api-start" name="start" interval="0s" timeout="120s"/>
-    <op id="mirror-glance-api-stop" name="stop" interval="0s" timeout="120s"/>
-    <op id="mirror-glance-api-monitor" name="monitor" interval="20s" timeout="60s"/>
-  </operations>
-</primitive>
-<primitive id="mirror-rabbitmq-server" class="systemd" type="rabbitmq-server">
+<primitive id="mirror-rabbitmq-server" class="ocf" provider="hastack" type="moving-unit">
   <meta_attributes id="mirror-rabbitmq-server-meta">
     <nvpair id="mirror-rabbitmq-server-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
     <nvpair id="mirror-rabbitmq-server-meta-migration-threshold" name="migration-threshold" value="3"/>
     <nvpair id="mirror-rabbitmq-server-meta-failure-timeout" name="failure-timeout" value="600s"/>
   </meta_attributes>
+  <instance_attributes id="mirror-rabbitmq-server-options">
+    <nvpair id="mirror-rabbitmq-server-options-unit" name="unit" value="rabbitmq-server"/>
+  </instance_attributes>
   <operations>
     <op id="mirror-rabbitmq-server-start" name="start" interval="0s" timeout="300s"/>
     <op id="mirror-rabbitmq-server-stop" name="stop" interval="0s" timeout="120s"/>
     <op id="mirror-rabbitmq-server-monitor" name="monitor" interval="20s" timeout="60s"/>
   </operations>
 </primitive>
-<primitive id="mirror-ovn-ovsdb-server-nb" class="systemd" type="ovn-ovsdb-server-nb">
+<primitive id="mirror-glance-api" class="ocf" provider="hastack" type="moving-unit">
+  <meta_attributes id="mirror-glance-api-meta">
+    <nvpair id="mirror-glance-api-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
+    <nvpair id="mirror-glance-api-meta-migration-threshold" name="migration-threshold" value="3"/>
+    <nvpair id="mirror-glance-api-meta-failure-timeout" name="failure-timeout" value="600s"/>
+  </meta_attributes>
+  <instance_attributes id="mirror-glance-api-options">
+    <nvpair id="mirror-glance-api-options-unit" name="unit" value="glance-api"/>
+  </instance_attributes>
+  <operations>
+    <op id="mirror-glance-api-start" name="start" interval="0s" timeout="120s"/>
+    <op id="mirror-glance-api-stop" name="stop" interval="0s" timeout="120s"/>
+    <op id="mirror-glance-api-monitor" name="monitor" interval="20s" timeout="60s"/>
+  </operations>
+</primitive>
+<primitive id="mirror-nfs-server" class="ocf" provider="hastack" type="moving-unit">
+  <meta_attributes id="mirror-nfs-server-meta">
+    <nvpair id="mirror-nfs-server-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
+    <nvpair id="mirror-nfs-server-meta-migration-threshold" name="migration-threshold" value="3"/>
+    <nvpair id="mirror-nfs-server-meta-failure-timeout" name="failure-timeout" value="600s"/>
+    <nvpair id="mirror-nfs-server-meta-priority" name="priority" value="5"/>
+  </meta_attributes>
+  <instance_attributes id="mirror-nfs-server-options">
+    <nvpair id="mirror-nfs-server-options-unit" name="unit" value="nfs-server"/>
+  </instance_attributes>
+  <operations>
+    <op id="mirror-nfs-server-start" name="start" interval="0s" timeout="120s"/>
+    <op id="mirror-nfs-server-stop" name="stop" interval="0s" timeout="120s"/>
+    <op id="mirror-nfs-server-monitor" name="monitor" interval="20s" timeout="60s"/>
+  </operations>
+</primitive>
+<primitive id="mirror-nfs-server-address" class="ocf" provider="heartbeat" type="IPaddr2">
+  <meta_attributes id="mirror-nfs-server-address-meta">
+    <nvpair id="mirror-nfs-server-address-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
+    <nvpair id="mirror-nfs-server-address-meta-migration-threshold" name="migration-threshold" value="3"/>
+    <nvpair id="mirror-nfs-server-address-meta-failure-timeout" name="failure-timeout" value="600s"/>
+    <nvpair id="mirror-nfs-server-address-meta-priority" name="priority" value="5"/>
+  </meta_attributes>
+  <instance_attributes id="mirror-nfs-server-address-options">
+    <nvpair id="mirror-nfs-server-address-options-ip" name="ip" value="10.10.10.9"/>
+    <nvpair id="mirror-nfs-server-address-options-cidr_netmask" name="cidr_netmask" value="24"/>
+  </instance_attributes>
+  <operations>
+    <op id="mirror-nfs-server-address-start" name="start" interval="0s" timeout="60s"/>
+    <op id="mirror-nfs-server-address-stop" name="stop" interval="0s" timeout="60s"/>
+    <op id="mirror-nfs-server-address-monitor" name="monitor" interval="20s" timeout="60s"/>
+  </operations>
+</primitive>
+<primitive id="mirror-cinder-volume" class="ocf" provider="hastack" type="moving-unit">
+  <meta_attributes id="mirror-cinder-volume-meta">
+    <nvpair id="mirror-cinder-volume-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
+    <nvpair id="mirror-cinder-volume-meta-migration-threshold" name="migration-threshold" value="3"/>
+    <nvpair id="mirror-cinder-volume-meta-failure-timeout" name="failure-timeout" value="600s"/>
+  </meta_attributes>
+  <instance_attributes id="mirror-cinder-volume-options">
+    <nvpair id="mirror-cinder-volume-options-unit" name="unit" value="cinder-volume"/>
+  </instance_attributes>
+  <operations>
+    <op id="mirror-cinder-volume-start" name="start" interval="0s" timeout="300s"/>
+    <op id="mirror-cinder-volume-stop" name="stop" interval="0s" timeout="120s"/>
+    <op id="mirror-cinder-volume-monitor" name="monitor" interval="20s" timeout="60s"/>
+  </operations>
+</primitive>
+<primitive id="mirror-ovn-ovsdb-server-nb" class="ocf" provider="hastack" type="moving-unit">
   <meta_attributes id="mirror-ovn-ovsdb-server-nb-meta">
     <nvpair id="mirror-ovn-ovsdb-server-nb-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
     <nvpair id="mirror-ovn-ovsdb-server-nb-meta-migration-threshold" name="migration-threshold" value="3"/>
     <nvpair id="mirror-ovn-ovsdb-server-nb-meta-failure-timeout" name="failure-timeout" value="600s"/>
   </meta_attributes>
+  <instance_attributes id="mirror-ovn-ovsdb-server-nb-options">
+    <nvpair id="mirror-ovn-ovsdb-server-nb-options-unit" name="unit" value="ovn-ovsdb-server-nb"/>
+  </instance_attributes>
   <operations>
     <op id="mirror-ovn-ovsdb-server-nb-start" name="start" interval="0s" timeout="120s"/>
     <op id="mirror-ovn-ovsdb-server-nb-stop" name="stop" interval="0s" timeout="120s"/>
     <op id="mirror-ovn-ovsdb-server-nb-monitor" name="monitor" interval="20s" timeout="60s"/>
   </operations>
 </primitive>
-<primitive id="mirror-ovn-ovsdb-server-sb" class="systemd" type="ovn-ovsdb-server-sb">
+<primitive id="mirror-ovn-ovsdb-server-sb" class="ocf" provider="hastack" type="moving-unit">
   <meta_attributes id="mirror-ovn-ovsdb-server-sb-meta">
     <nvpair id="mirror-ovn-ovsdb-server-sb-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
     <nvpair id="mirror-ovn-ovsdb-server-sb-meta-migration-threshold" name="migration-threshold" value="3"/>
     <nvpair id="mirror-ovn-ovsdb-server-sb-meta-failure-timeout" name="failure-timeout" value="600s"/>
   </meta_attributes>
+  <instance_attributes id="mirror-ovn-ovsdb-server-sb-options">
+    <nvpair id="mirror-ovn-ovsdb-server-sb-options-unit" name="unit" value="ovn-ovsdb-server-sb"/>
+  </instance_attributes>
   <operations>
     <op id="mirror-ovn-ovsdb-server-sb-start" name="start" interval="0s" timeout="120s"/>
     <op id="mirror-ovn-ovsdb-server-sb-stop" name="stop" interval="0s" timeout="120s"/>
@@ -238,6 +304,57 @@
     </operations>
   </primitive>
 </clone>
+<clone id="cinder-api-clone">
+  <meta_attributes id="cinder-api-meta">
+    <nvpair id="cinder-api-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="cinder-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="cinder-api-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="cinder-api" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="cinder-api-unit">
+      <nvpair id="cinder-api-unit-unit" name="unit" value="cinder-api"/>
+    </instance_attributes>
+    <operations>
+      <op id="cinder-api-start" name="start" interval="0s" timeout="60s"/>
+      <op id="cinder-api-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="cinder-api-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="cinder-scheduler-clone">
+  <meta_attributes id="cinder-scheduler-meta">
+    <nvpair id="cinder-scheduler-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="cinder-scheduler-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="cinder-scheduler-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="cinder-scheduler" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="cinder-scheduler-unit">
+      <nvpair id="cinder-scheduler-unit-unit" name="unit" value="cinder-scheduler"/>
+    </instance_attributes>
+    <operations>
+      <op id="cinder-scheduler-start" name="start" interval="0s" timeout="60s"/>
+      <op id="cinder-scheduler-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="cinder-scheduler-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="cinder-backup-clone">
+  <meta_attributes id="cinder-backup-meta">
+    <nvpair id="cinder-backup-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="cinder-backup-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="cinder-backup-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="cinder-backup" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="cinder-backup-unit">
+      <nvpair id="cinder-backup-unit-unit" name="unit" value="cinder-backup"/>
+    </instance_attributes>
+    <operations>
+      <op id="cinder-backup-start" name="start" interval="0s" timeout="60s"/>
+      <op id="cinder-backup-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="cinder-backup-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
 <clone id="hastack-horizon-clone">
   <meta_attributes id="hastack-horizon-meta">
     <nvpair id="hastack-horizon-meta-interleave" name="interleave" value="true"/>
@@ -252,6 +369,125 @@
       <op id="hastack-horizon-start" name="start" interval="0s" timeout="60s"/>
       <op id="hastack-horizon-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
       <op id="hastack-horizon-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="placement-api-clone">
+  <meta_attributes id="placement-api-meta">
+    <nvpair id="placement-api-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="placement-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="placement-api-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="placement-api" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="placement-api-unit">
+      <nvpair id="placement-api-unit-unit" name="unit" value="placement-api"/>
+    </instance_attributes>
+    <operations>
+      <op id="placement-api-start" name="start" interval="0s" timeout="60s"/>
+      <op id="placement-api-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="placement-api-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="nova-api-clone">
+  <meta_attributes id="nova-api-meta">
+    <nvpair id="nova-api-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="nova-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-api-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="nova-api" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="nova-api-unit">
+      <nvpair id="nova-api-unit-unit" name="unit" value="nova-api"/>
+    </instance_attributes>
+    <operations>
+      <op id="nova-api-start" name="start" interval="0s" timeout="60s"/>
+      <op id="nova-api-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="nova-api-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="nova-api-metadata-clone">
+  <meta_attributes id="nova-api-metadata-meta">
+    <nvpair id="nova-api-metadata-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="nova-api-metadata-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-api-metadata-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="nova-api-metadata" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="nova-api-metadata-unit">
+      <nvpair id="nova-api-metadata-unit-unit" name="unit" value="nova-api-metadata"/>
+    </instance_attributes>
+    <operations>
+      <op id="nova-api-metadata-start" name="start" interval="0s" timeout="60s"/>
+      <op id="nova-api-metadata-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="nova-api-metadata-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="nova-conductor-clone">
+  <meta_attributes id="nova-conductor-meta">
+    <nvpair id="nova-conductor-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="nova-conductor-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-conductor-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="nova-conductor" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="nova-conductor-unit">
+      <nvpair id="nova-conductor-unit-unit" name="unit" value="nova-conductor"/>
+    </instance_attributes>
+    <operations>
+      <op id="nova-conductor-start" name="start" interval="0s" timeout="60s"/>
+      <op id="nova-conductor-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="nova-conductor-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="nova-scheduler-clone">
+  <meta_attributes id="nova-scheduler-meta">
+    <nvpair id="nova-scheduler-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="nova-scheduler-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-scheduler-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="nova-scheduler" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="nova-scheduler-unit">
+      <nvpair id="nova-scheduler-unit-unit" name="unit" value="nova-scheduler"/>
+    </instance_attributes>
+    <operations>
+      <op id="nova-scheduler-start" name="start" interval="0s" timeout="60s"/>
+      <op id="nova-scheduler-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="nova-scheduler-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="nova-novncproxy-clone">
+  <meta_attributes id="nova-novncproxy-meta">
+    <nvpair id="nova-novncproxy-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="nova-novncproxy-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="nova-novncproxy-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="nova-novncproxy" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="nova-novncproxy-unit">
+      <nvpair id="nova-novncproxy-unit-unit" name="unit" value="nova-novncproxy"/>
+    </instance_attributes>
+    <operations>
+      <op id="nova-novncproxy-start" name="start" interval="0s" timeout="60s"/>
+      <op id="nova-novncproxy-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="nova-novncproxy-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
+<clone id="hastack-instance-ha-clone">
+  <meta_attributes id="hastack-instance-ha-meta">
+    <nvpair id="hastack-instance-ha-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="hastack-instance-ha-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="hastack-instance-ha-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="hastack-instance-ha" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="hastack-instance-ha-unit">
+      <nvpair id="hastack-instance-ha-unit-unit" name="unit" value="hastack-instance-ha"/>
+    </instance_attributes>
+    <operations>
+      <op id="hastack-instance-ha-start" name="start" interval="0s" timeout="60s"/>
+      <op id="hastack-instance-ha-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="hastack-instance-ha-monitor" name="monitor" interval="20s" timeout="60s"/>
     </operations>
   </primitive>
 </clone>
@@ -374,108 +610,6 @@
     </operations>
   </primitive>
 </clone>
-<clone id="placement-api-clone">
-  <meta_attributes id="placement-api-meta">
-    <nvpair id="placement-api-meta-interleave" name="interleave" value="true"/>
-    <nvpair id="placement-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
-    <nvpair id="placement-api-meta-clone-max" name="clone-max" value="2"/>
-  </meta_attributes>
-  <primitive id="placement-api" class="ocf" provider="hastack" type="unit">
-    <instance_attributes id="placement-api-unit">
-      <nvpair id="placement-api-unit-unit" name="unit" value="placement-api"/>
-    </instance_attributes>
-    <operations>
-      <op id="placement-api-start" name="start" interval="0s" timeout="60s"/>
-      <op id="placement-api-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
-      <op id="placement-api-monitor" name="monitor" interval="20s" timeout="60s"/>
-    </operations>
-  </primitive>
-</clone>
-<clone id="nova-api-clone">
-  <meta_attributes id="nova-api-meta">
-    <nvpair id="nova-api-meta-interleave" name="interleave" value="true"/>
-    <nvpair id="nova-api-meta-failure-timeout" name="failure-timeout" value="60s"/>
-    <nvpair id="nova-api-meta-clone-max" name="clone-max" value="2"/>
-  </meta_attributes>
-  <primitive id="nova-api" class="ocf" provider="hastack" type="unit">
-    <instance_attributes id="nova-api-unit">
-      <nvpair id="nova-api-unit-unit" name="unit" value="nova-api"/>
-    </instance_attributes>
-    <operations>
-      <op id="nova-api-start" name="start" interval="0s" timeout="60s"/>
-      <op id="nova-api-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
-      <op id="nova-api-monitor" name="monitor" interval="20s" timeout="60s"/>
-    </operations>
-  </primitive>
-</clone>
-<clone id="nova-api-metadata-clone">
-  <meta_attributes id="nova-api-metadata-meta">
-    <nvpair id="nova-api-metadata-meta-interleave" name="interleave" value="true"/>
-    <nvpair id="nova-api-metadata-meta-failure-timeout" name="failure-timeout" value="60s"/>
-    <nvpair id="nova-api-metadata-meta-clone-max" name="clone-max" value="2"/>
-  </meta_attributes>
-  <primitive id="nova-api-metadata" class="ocf" provider="hastack" type="unit">
-    <instance_attributes id="nova-api-metadata-unit">
-      <nvpair id="nova-api-metadata-unit-unit" name="unit" value="nova-api-metadata"/>
-    </instance_attributes>
-    <operations>
-      <op id="nova-api-metadata-start" name="start" interval="0s" timeout="60s"/>
-      <op id="nova-api-metadata-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
-      <op id="nova-api-metadata-monitor" name="monitor" interval="20s" timeout="60s"/>
-    </operations>
-  </primitive>
-</clone>
-<clone id="nova-conductor-clone">
-  <meta_attributes id="nova-conductor-meta">
-    <nvpair id="nova-conductor-meta-interleave" name="interleave" value="true"/>
-    <nvpair id="nova-conductor-meta-failure-timeout" name="failure-timeout" value="60s"/>
-    <nvpair id="nova-conductor-meta-clone-max" name="clone-max" value="2"/>
-  </meta_attributes>
-  <primitive id="nova-conductor" class="ocf" provider="hastack" type="unit">
-    <instance_attributes id="nova-conductor-unit">
-      <nvpair id="nova-conductor-unit-unit" name="unit" value="nova-conductor"/>
-    </instance_attributes>
-    <operations>
-      <op id="nova-conductor-start" name="start" interval="0s" timeout="60s"/>
-      <op id="nova-conductor-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
-      <op id="nova-conductor-monitor" name="monitor" interval="20s" timeout="60s"/>
-    </operations>
-  </primitive>
-</clone>
-<clone id="nova-scheduler-clone">
-  <meta_attributes id="nova-scheduler-meta">
-    <nvpair id="nova-scheduler-meta-interleave" name="interleave" value="true"/>
-    <nvpair id="nova-scheduler-meta-failure-timeout" name="failure-timeout" value="60s"/>
-    <nvpair id="nova-scheduler-meta-clone-max" name="clone-max" value="2"/>
-  </meta_attributes>
-  <primitive id="nova-scheduler" class="ocf" provider="hastack" type="unit">
-    <instance_attributes id="nova-scheduler-unit">
-      <nvpair id="nova-scheduler-unit-unit" name="unit" value="nova-scheduler"/>
-    </instance_attributes>
-    <operations>
-      <op id="nova-scheduler-start" name="start" interval="0s" timeout="60s"/>
-      <op id="nova-scheduler-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
-      <op id="nova-scheduler-monitor" name="monitor" interval="20s" timeout="60s"/>
-    </operations>
-  </primitive>
-</clone>
-<clone id="nova-novncproxy-clone">
-  <meta_attributes id="nova-novncproxy-meta">
-    <nvpair id="nova-novncproxy-meta-interleave" name="interleave" value="true"/>
-    <nvpair id="nova-novncproxy-meta-failure-timeout" name="failure-timeout" value="60s"/>
-    <nvpair id="nova-novncproxy-meta-clone-max" name="clone-max" value="2"/>
-  </meta_attributes>
-  <primitive id="nova-novncproxy" class="ocf" provider="hastack" type="unit">
-    <instance_attributes id="nova-novncproxy-unit">
-      <nvpair id="nova-novncproxy-unit-unit" name="unit" value="nova-novncproxy"/>
-    </instance_attributes>
-    <operations>
-      <op id="nova-novncproxy-start" name="start" interval="0s" timeout="60s"/>
-      <op id="nova-novncproxy-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
-      <op id="nova-novncproxy-monitor" name="monitor" interval="20s" timeout="60s"/>
-    </operations>
-  </primitive>
-</clone>
 <clone id="libvirtd-clone">
   <meta_attributes id="libvirtd-meta">
     <nvpair id="libvirtd-meta-interleave" name="interleave" value="true"/>
@@ -521,11 +655,19 @@
 <rsc_order id="hastack-files-after-promotion" first="mirror-clone" then="mirror-files" first-action="promote" then-action="start"/>
 <rsc_colocation id="hastack-mirror-mariadb-with-files" rsc="mirror-mariadb" with-rsc="mirror-files" score="INFINITY"/>
 <rsc_order id="hastack-mirror-mariadb-after-files" first="mirror-files" then="mirror-mariadb"/>
+<rsc_colocation id="hastack-mirror-rabbitmq-server-with-files" rsc="mirror-rabbitmq-server" with-rsc="mirror-files" score="INFINITY"/>
+<rsc_order id="hastack-mirror-rabbitmq-server-after-files" first="mirror-files" then="mirror-rabbitmq-server"/>
 <rsc_colocation id="hastack-mirror-glance-api-with-files" rsc="mirror-glance-api" with-rsc="mirror-files" score="INFINITY"/>
 <rsc_order id="hastack-mirror-glance-api-after-files" first="mirror-files" then="mirror-glance-api"/>
 <rsc_order id="hastack-mirror-glance-api-after-mirror-mariadb" first="mirror-mariadb" then="mirror-glance-api" kind="Optional"/>
-<rsc_colocation id="hastack-mirror-rabbitmq-server-with-files" rsc="mirror-rabbitmq-server" with-rsc="mirror-files" score="INFINITY"/>
-<rsc_order id="hastack-mirror-rabbitmq-server-after-files" first="mirror-files" then="mirror-rabbitmq-server"/>
+<rsc_colocation id="hastack-mirror-nfs-server-with-files" rsc="mirror-nfs-server" with-rsc="mirror-files" score="INFINITY"/>
+<rsc_order id="hastack-mirror-nfs-server-after-files" first="mirror-files" then="mirror-nfs-server"/>
+<rsc_colocation id="hastack-mirror-nfs-server-address-with-unit" rsc="mirror-nfs-server-address" with-rsc="mirror-nfs-server" score="INFINITY"/>
+<rsc_order id="hastack-mirror-nfs-server-address-after-unit" first="mirror-nfs-server" then="mirror-nfs-server-address"/>
+<rsc_colocation id="hastack-mirror-cinder-volume-with-files" rsc="mirror-cinder-volume" with-rsc="mirror-files" score="INFINITY"/>
+<rsc_order id="hastack-mirror-cinder-volume-after-files" first="mirror-files" then="mirror-cinder-volume"/>
+<rsc_order id="hastack-mirror-cinder-volume-after-mirror-mariadb" first="mirror-mariadb" then="mirror-cinder-volume" kind="Optional"/>
+<rsc_order id="hastack-mirror-cinder-volume-after-mirror-rabbitmq-server" first="mirror-rabbitmq-server" then="mirror-cinder-volume" kind="Optional"/>
 <rsc_colocation id="hastack-mirror-ovn-ovsdb-server-nb-with-files" rsc="mirror-ovn-ovsdb-server-nb" with-rsc="mirror-files" score="INFINITY"/>
 <rsc_order id="hastack-mirror-ovn-ovsdb-server-nb-after-files" first="mirror-files" then="mirror-ovn-ovsdb-server-nb"/>
 <rsc_colocation id="hastack-mirror-ovn-ovsdb-server-sb-with-files" rsc="mirror-ovn-ovsdb-server-sb" with-rsc="mirror-files" score="INFINITY"/>
@@ -537,7 +679,17 @@
     <resource_ref id="hastack-cut-stale-sessions-clone"/>
     <resource_ref id="keepalived-clone"/>
     <resource_ref id="keystone-clone"/>
+    <resource_ref id="cinder-api-clone"/>
+    <resource_ref id="cinder-scheduler-clone"/>
+    <resource_ref id="cinder-backup-clone"/>
     <resource_ref id="hastack-horizon-clone"/>
+    <resource_ref id="placement-api-clone"/>
+    <resource_ref id="nova-api-clone"/>
+    <resource_ref id="nova-api-metadata-clone"/>
+    <resource_ref id="nova-conductor-clone"/>
+    <resource_ref id="nova-scheduler-clone"/>
+    <resource_ref id="nova-novncproxy-clone"/>
+    <resource_ref id="hastack-instance-ha-clone"/>
     <resource_ref id="ovn-northd-clone"/>
     <resource_ref id="ovn-central-clone"/>
     <resource_ref id="neutron-api-clone"/>
@@ -545,12 +697,6 @@
     <resource_ref id="neutron-periodic-workers-clone"/>
     <resource_ref id="neutron-ovn-maintenance-worker-clone"/>
     <resource_ref id="neutron-ovn-metadata-agent-clone"/>
-    <resource_ref id="placement-api-clone"/>
-    <resource_ref id="nova-api-clone"/>
-    <resource_ref id="nova-api-metadata-clone"/>
-    <resource_ref id="nova-conductor-clone"/>
-    <resource_ref id="nova-scheduler-clone"/>
-    <resource_ref id="nova-novncproxy-clone"/>
     <resource_ref id="libvirtd-clone"/>
     <resource_ref id="nova-compute-clone"/>
   </resource_set>
@@ -562,7 +708,17 @@
     <resource_ref id="hastack-cut-stale-sessions-clone"/>
     <resource_ref id="keepalived-clone"/>
     <resource_ref id="keystone-clone"/>
+    <resource_ref id="cinder-api-clone"/>
+    <resource_ref id="cinder-scheduler-clone"/>
+    <resource_ref id="cinder-backup-clone"/>
     <resource_ref id="hastack-horizon-clone"/>
+    <resource_ref id="placement-api-clone"/>
+    <resource_ref id="nova-api-clone"/>
+    <resource_ref id="nova-api-metadata-clone"/>
+    <resource_ref id="nova-conductor-clone"/>
+    <resource_ref id="nova-scheduler-clone"/>
+    <resource_ref id="nova-novncproxy-clone"/>
+    <resource_ref id="hastack-instance-ha-clone"/>
     <resource_ref id="ovn-northd-clone"/>
     <resource_ref id="ovn-central-clone"/>
     <resource_ref id="neutron-api-clone"/>
@@ -570,12 +726,6 @@
     <resource_ref id="neutron-periodic-workers-clone"/>
     <resource_ref id="neutron-ovn-maintenance-worker-clone"/>
     <resource_ref id="neutron-ovn-metadata-agent-clone"/>
-    <resource_ref id="placement-api-clone"/>
-    <resource_ref id="nova-api-clone"/>
-    <resource_ref id="nova-api-metadata-clone"/>
-    <resource_ref id="nova-conductor-clone"/>
-    <resource_ref id="nova-scheduler-clone"/>
-    <resource_ref id="nova-novncproxy-clone"/>
     <resource_ref id="libvirtd-clone"/>
     <resource_ref id="nova-compute-clone"/>
   </resource_set>

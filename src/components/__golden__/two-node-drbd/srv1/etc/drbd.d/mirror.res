@@ -10,6 +10,7 @@ resource mirror {
     on-io-error detach;
     c-max-rate 875M;
     c-min-rate 125M;
+    c-fill-target 1M;
   }
   net {
     protocol C;
