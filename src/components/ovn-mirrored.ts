@@ -29,6 +29,7 @@ import {
   serverConfig,
   serverConfigPath,
 } from './ovn-central/databases.ts';
+import { forgetLostChassis } from './ovn-central/lost-chassis.ts';
 import { northdResources } from './ovn-central/northd.ts';
 import { settings } from './ovn-central/settings.ts';
 
@@ -60,6 +61,7 @@ export default component({
   })),
   mirrored: OVN_DATABASE_NAMES.map((each) => ({
     unit: databaseUnit(each),
+    first: true,
     startTimeout: TIMEOUT,
     stopTimeout: TIMEOUT,
   })),
@@ -69,7 +71,7 @@ export default component({
     { on: 'members', group: (ctx) => group(ctx, 'nb') },
     { on: 'members', group: (ctx) => group(ctx, 'sb') },
     { on: 'one', resources: settings },
-    { on: 'each', resources: northdResources },
+    { on: 'each', resources: (ctx) => [...northdResources(ctx), ...forgetLostChassis(ctx)] },
   ],
   backup: (ctx) => northboundOf({ hosts: ctx.members(NAME).map(({ name }) => name), marks: MIRROR_MARKS }),
   health: () =>

@@ -4,6 +4,7 @@ import { hostsWithRole } from '../../model/cluster.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
+import { hasMirror } from '../oslo/mirror.ts';
 import { agentHosts, distributed, networkServiceHosts } from '../oslo/networks.ts';
 
 const MOVED: Interruption = {
@@ -17,9 +18,22 @@ const MOVED: Interruption = {
   improve: 'floating addresses on the compute hosts need no gateway: services: { neutron: { dvr: true } }',
 };
 
+/** Whichever of the two had the routers: ovn-central/lost-chassis.ts. */
+const FORGOTTEN: Interruption = {
+  terms: [
+    {
+      name: 'the lost server is known to be off, and the database of OVN forgets it',
+      seconds: seconds(8, 26, 80),
+      source: 'corosync.conf token; the mirror is promoted; hastack-ovn-lost-chassis looks every 2 s',
+    },
+  ],
+};
+
 export function ovnHostFailure({ cluster }: ClusterContext): readonly ComponentRule[] {
   const dvr = distributed(cluster);
   const gateways = agentHosts(cluster);
+  const chassis = new Set([...gateways, ...hostsWithRole(cluster, 'compute').map(({ name }) => name)]);
+  const isLeftAlone = hasMirror(cluster) && chassis.size <= 2;
   return [
     {
       id: 'ovn-gateway',
@@ -30,7 +44,11 @@ export function ovnHostFailure({ cluster }: ClusterContext): readonly ComponentR
       uses: ['tunnel'],
       strands: ['provider'],
       // Packets flow on without the controller; only a frozen or dead host stops forwarding.
-      interruption: { 'host-power': MOVED, 'process-killed': { terms: [] }, 'process-frozen': { terms: [] } },
+      interruption: {
+        'host-power': isLeftAlone ? FORGOTTEN : MOVED,
+        'process-killed': { terms: [] },
+        'process-frozen': { terms: [] },
+      },
       survives: ['process-killed', 'process-frozen'],
       capabilities: dvr ? [] : ['north-south'],
       externals: ['uplink'],

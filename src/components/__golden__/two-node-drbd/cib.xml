@@ -194,6 +194,7 @@
     <nvpair id="mirror-ovn-ovsdb-server-nb-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
     <nvpair id="mirror-ovn-ovsdb-server-nb-meta-migration-threshold" name="migration-threshold" value="3"/>
     <nvpair id="mirror-ovn-ovsdb-server-nb-meta-failure-timeout" name="failure-timeout" value="600s"/>
+    <nvpair id="mirror-ovn-ovsdb-server-nb-meta-priority" name="priority" value="5"/>
   </meta_attributes>
   <instance_attributes id="mirror-ovn-ovsdb-server-nb-options">
     <nvpair id="mirror-ovn-ovsdb-server-nb-options-unit" name="unit" value="ovn-ovsdb-server-nb"/>
@@ -209,6 +210,7 @@
     <nvpair id="mirror-ovn-ovsdb-server-sb-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
     <nvpair id="mirror-ovn-ovsdb-server-sb-meta-migration-threshold" name="migration-threshold" value="3"/>
     <nvpair id="mirror-ovn-ovsdb-server-sb-meta-failure-timeout" name="failure-timeout" value="600s"/>
+    <nvpair id="mirror-ovn-ovsdb-server-sb-meta-priority" name="priority" value="5"/>
   </meta_attributes>
   <instance_attributes id="mirror-ovn-ovsdb-server-sb-options">
     <nvpair id="mirror-ovn-ovsdb-server-sb-options-unit" name="unit" value="ovn-ovsdb-server-sb"/>
@@ -525,6 +527,23 @@
     </operations>
   </primitive>
 </clone>
+<clone id="hastack-ovn-lost-chassis-clone">
+  <meta_attributes id="hastack-ovn-lost-chassis-meta">
+    <nvpair id="hastack-ovn-lost-chassis-meta-interleave" name="interleave" value="true"/>
+    <nvpair id="hastack-ovn-lost-chassis-meta-failure-timeout" name="failure-timeout" value="60s"/>
+    <nvpair id="hastack-ovn-lost-chassis-meta-clone-max" name="clone-max" value="2"/>
+  </meta_attributes>
+  <primitive id="hastack-ovn-lost-chassis" class="ocf" provider="hastack" type="unit">
+    <instance_attributes id="hastack-ovn-lost-chassis-unit">
+      <nvpair id="hastack-ovn-lost-chassis-unit-unit" name="unit" value="hastack-ovn-lost-chassis"/>
+    </instance_attributes>
+    <operations>
+      <op id="hastack-ovn-lost-chassis-start" name="start" interval="0s" timeout="60s"/>
+      <op id="hastack-ovn-lost-chassis-stop" name="stop" interval="0s" timeout="1800s" on-fail="block"/>
+      <op id="hastack-ovn-lost-chassis-monitor" name="monitor" interval="20s" timeout="60s"/>
+    </operations>
+  </primitive>
+</clone>
 <clone id="neutron-api-clone">
   <meta_attributes id="neutron-api-meta">
     <nvpair id="neutron-api-meta-interleave" name="interleave" value="true"/>
@@ -660,6 +679,7 @@
 <rsc_colocation id="hastack-mirror-glance-api-with-files" rsc="mirror-glance-api" with-rsc="mirror-files" score="INFINITY"/>
 <rsc_order id="hastack-mirror-glance-api-after-files" first="mirror-files" then="mirror-glance-api"/>
 <rsc_order id="hastack-mirror-glance-api-after-mirror-mariadb" first="mirror-mariadb" then="mirror-glance-api" kind="Optional"/>
+<rsc_order id="hastack-mirror-glance-api-after-mirror-rabbitmq-server" first="mirror-rabbitmq-server" then="mirror-glance-api" kind="Optional"/>
 <rsc_colocation id="hastack-mirror-nfs-server-with-files" rsc="mirror-nfs-server" with-rsc="mirror-files" score="INFINITY"/>
 <rsc_order id="hastack-mirror-nfs-server-after-files" first="mirror-files" then="mirror-nfs-server"/>
 <rsc_colocation id="hastack-mirror-nfs-server-address-with-unit" rsc="mirror-nfs-server-address" with-rsc="mirror-nfs-server" score="INFINITY"/>
@@ -692,6 +712,7 @@
     <resource_ref id="hastack-instance-ha-clone"/>
     <resource_ref id="ovn-northd-clone"/>
     <resource_ref id="ovn-central-clone"/>
+    <resource_ref id="hastack-ovn-lost-chassis-clone"/>
     <resource_ref id="neutron-api-clone"/>
     <resource_ref id="neutron-rpc-server-clone"/>
     <resource_ref id="neutron-periodic-workers-clone"/>
@@ -721,6 +742,7 @@
     <resource_ref id="hastack-instance-ha-clone"/>
     <resource_ref id="ovn-northd-clone"/>
     <resource_ref id="ovn-central-clone"/>
+    <resource_ref id="hastack-ovn-lost-chassis-clone"/>
     <resource_ref id="neutron-api-clone"/>
     <resource_ref id="neutron-rpc-server-clone"/>
     <resource_ref id="neutron-periodic-workers-clone"/>
