@@ -1,5 +1,5 @@
-// Volumes as files on an NFS server, that of the mirror or one that is not ours: mounted by Cinder on each of its hosts, and by Nova on the host
-// of an instance when one is attached there.
+// Volumes as files on an NFS server, that of the mirror or one that is not ours: mounted by Cinder on each of its hosts,
+// and by Nova on the host of an instance when one is attached there.
 // Manual: https://docs.openstack.org/cinder/2025.1/configuration/block-storage/drivers/nfs-volume-driver.html
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
@@ -21,7 +21,6 @@ export default component({
   after: ['certificates', 'firewall', 'mirror-share'],
   when: (cluster) => volumeStore(cluster) === 'nfs',
   packages: ['nfs-common'],
-  ownKernel: true,
   steps: [{ on: 'each', resources: shares }],
   // One server that fails: simulate/rules says so as `volume-store`.
   failure: () => [],

@@ -29,6 +29,8 @@ const UNIT = `unit:${NAME}`;
 const COOKIE_SECRET = 'rabbitmq/cookie';
 const DATA = { name: SERVICE, owner: SERVICE } as const;
 const NODE = 'rabbit@localhost';
+/** Before its clients, among whose tries it took two minutes to start; after the database. */
+const NICE = '-5';
 /** Seconds. */
 const START_TIMEOUT = 300;
 const STOP_TIMEOUT = 120;
@@ -121,7 +123,7 @@ function unitFiles(ctx: HostContext): readonly Resource[] {
       path: '/etc/systemd/system/rabbitmq-server.service.d/hastack.conf',
       overrideAs: 'rabbitmq-server.service',
       format: 'systemd',
-      tree: { Service: { ExecStartPre: takeOver(DATA) } },
+      tree: { Service: { ExecStartPre: takeOver(DATA), Nice: NICE } },
       notifies: [UNIT],
     }),
   ];

@@ -10,7 +10,7 @@ import { ledgerHosts, readLedger, type LedgerAnswer } from './ledger.ts';
 import { live, type Probing, type Story } from './live.ts';
 import { until } from './quiet.ts';
 import { placementFor, type PlacementQuestion } from './placement.ts';
-import { controlConfig, probeConfigs, type ProbeConfig } from './probes/config.ts';
+import { controlConfig, probeConfigs, slower, type ProbeConfig } from './probes/config.ts';
 import { startEcho, startProbes } from './probes/run.ts';
 import { emptyLog } from './probes/sample.ts';
 import { controlResult, limitsOf, probeResult } from './results.ts';
@@ -84,7 +84,7 @@ function whyNever({ run, drill }: AttemptContext): string | undefined {
   const missing = (drill.services ?? []).filter((service) => !(service in run.cluster.services));
   if (missing.length > 0) return `not deployed here: ${missing.join(', ')}`;
   if (drill.shape?.(run.cluster) === false) return `this cluster has another shape: wanted ${drill.wants}`;
-  if (run.lab) return drill.notOnTwins;
+  if (run.lab) return run.ownKernels === true ? undefined : drill.notOnTwins;
   if (drill.total === true) return 'it takes the whole cluster down: it is made on twins only';
   const stops = run.notTolerated?.(drill.component, drill.atOnce ?? 1) ?? [];
   if (stops.length === 0) return undefined;
@@ -106,7 +106,10 @@ async function beginProbing({ run, drill, ledgerRun }: AttemptContext, placement
   const echo = await startEcho(command, echoAddress, run.clock);
   const all = probeConfigs(targets, ledgerRun, placement.queueLeader);
   const chosen = all.filter((config) => drill.probes.includes(config.probe));
-  const configs = [...chosen, controlConfig(echoAddress, echo.port)];
+  const configs = [
+    ...(run.lab && run.ownKernels === true ? chosen.map(slower) : chosen),
+    controlConfig(echoAddress, echo.port),
+  ];
   try {
     const originMs = run.clock.monotonic();
     const probes = await startProbes(command, configs, run.clock);

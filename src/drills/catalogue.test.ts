@@ -81,7 +81,7 @@ const GOLDEN = [
   ['rabbitmq-partition', 'partition', 'rabbitmq', 'ctl2', QUEUE],
   ['resolvers-dead', 'resolvers-dead', undefined, 'ctl1', ALL],
   ['rolling-reboot', 'host-reboot', undefined, 'ctl1', ALL],
-  ['server-lost', 'host-power-off', undefined, undefined, 'instance-ping instance-records token-issue mariadb-set'],
+  ['server-lost', 'host-power-off', undefined, undefined, 'instance-ping instance-records mariadb-set'],
   ['storage-host-off', 'host-power-off', undefined, 'ctl1', 'instance-disk instance-ping'],
   ['two-controllers-off', 'host-power-off', undefined, 'ctl1', ALL],
   ['vip-claimed', 'vip-claimed', 'keepalived', 'ctl2', READS],

@@ -90,7 +90,7 @@ export interface Drill {
   readonly evacuates?: true;
   /** More instances are made on the host of the probed one, each with a volume. */
   readonly neighbours?: true;
-  /** Why twins cannot have it; absent: they can. */
+  /** Why twins cannot have it unless they have kernels of their own; absent: all can. */
   readonly notOnTwins?: string;
   /** Special cases, asked for as `NAME:CASE`; undefined: there is no such case. */
   readonly variant?: { readonly help: string; readonly of: (text: string) => Drill | undefined };

@@ -143,6 +143,7 @@ describe('predict', () => {
     const logIn = predict(pair, primary, 'token-issue');
     expect(logIn?.expected).toBeCloseTo(26.7, 6);
     expect(logIn?.high).toBeGreaterThan(48.6);
+    expect(predict(pair, primary, 'http-get')).toMatchObject({ high: logIn?.high });
     const standby = fault({ hosts: ['srv2'] });
     expect(predict(pair, standby, 'mariadb-set')?.expected).toBeCloseTo(12.7, 6);
     expect(predict(pair, standby, 'token-issue')?.low).toBe(0);

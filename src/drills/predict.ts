@@ -41,7 +41,7 @@ const DATABASE: readonly string[] = ['galera', 'mariadb', 'drbd'];
 const DISKS: readonly string[] = ['ceph-osd', 'mirror-share'];
 
 const WAY: Readonly<Record<ProbeName, readonly string[]>> = {
-  'http-get': ['keepalived', 'haproxy', 'keystone'],
+  'http-get': ['keepalived', 'haproxy', 'keystone', 'mariadb'],
   'token-validate': ['keepalived', 'haproxy', 'keystone', ...DATABASE, 'memcached'],
   'token-issue': ['keepalived', 'haproxy', 'keystone', ...DATABASE],
   'mariadb-set': ['keepalived', 'haproxy', ...DATABASE],
@@ -181,6 +181,8 @@ function isShared(component: string, hosts: readonly string[] | undefined): bool
 function isUncertain(component: string, { ownDatabaseVip, holdsVip }: PredictedFault, probe: ProbeName): boolean {
   // What is read is in memory as a rule; what is written waits until the lost disk is given up.
   if (component === 'drbd') return probe !== 'mariadb-set';
+  // It asks no database, but all threads may be waiting for one that is away for so long.
+  if (component === 'mariadb' && probe === 'http-get') return true;
   // A token that was validated before is found in the cache: the database may not be asked.
   if (probe === 'token-validate') return DATABASE.includes(component) || (ENTRANCE.includes(component) && !holdsVip);
   // The VIP of the database is another one, and may be on the same host or not.

@@ -67,6 +67,8 @@ export interface DrillRun {
   readonly maxAttempts?: number;
   readonly versions: Readonly<Record<string, string>>;
   readonly lab: boolean;
+  /** The twins of all controllers have one. */
+  readonly ownKernels?: boolean;
   /** What the user types to do this again. */
   readonly command: string;
   readonly emit: Emit;

@@ -20,6 +20,7 @@ import { bmcClients } from './bmc-clients.ts';
 import { trustOf } from './administrator.ts';
 import { dashboardOf } from './cloud-user.ts';
 import { clusterContext } from './context.ts';
+import { ownKernelHosts } from './desired.ts';
 import { followHealth, vipHolders } from './health.ts';
 import { rulesOfDeployed } from './predict.ts';
 import type { ProbedInstance } from './probed-instance.ts';
@@ -69,6 +70,7 @@ export async function drillRun(
     clusterContext(run.context)
       .members(component)
       .map(({ name }) => name);
+  const controlHosts = hostsWithRole(cluster, 'control').map(({ name }) => name);
   const drill: DrillRun = {
     cluster,
     runId: run.id,
@@ -86,7 +88,7 @@ export async function drillRun(
     vipAddress: vipOf(run).address,
     vipHosts: vipOf(run).hosts,
     ownDatabaseVip: ownVip(run.input, 'galera') !== undefined,
-    controlHosts: hostsWithRole(cluster, 'control').map(({ name }) => name),
+    controlHosts,
     members,
     units: unitsOf(run),
     notTolerated: (component, atOnce) => notTolerated(run.context, component, atOnce),
@@ -94,6 +96,7 @@ export async function drillRun(
     tolerance: options.tolerance,
     versions: await versions(run, hosts),
     lab: options.lab,
+    ownKernels: controlHosts.every((host) => ownKernelHosts(cluster, run.context.deployed).includes(host)),
     command: options.command,
     emit: run.engine.emit,
     clock: run.engine.clock,

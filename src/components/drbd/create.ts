@@ -2,7 +2,7 @@
 // long, one is copied to the other while it is in use already.
 // Once Pacemaker knows the mirror nothing of this is done again. Each step looks at what is there, so a run that was killed
 // goes on. A server that takes the place of a lost one has an empty disk too, and gets the data of the other.
-// Manual: drbdadm-8.4(8); mke2fs(8)
+// Manual: drbdadm-8.4(8); wipefs(8); blkdiscard(8); mke2fs(8)
 import { sha256Hex } from '../../lib/hash.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
@@ -62,7 +62,9 @@ Inconsistent/Inconsistent) drbdadm new-current-uuid --clear-bitmap ${MIRROR}/0 ;
 esac
 drbdadm primary ${MIRROR}
 trap 'drbdadm secondary ${MIRROR}' EXIT
-if [ -z "$(blkid -p -s TYPE -o value ${MIRROR_DEVICE})" ]; then
+# It only lists, and fails when it cannot read.
+found=$(wipefs --no-act ${MIRROR_DEVICE})
+if [ -z "$found" ]; then
   if [ "$(drbdadm cstate ${MIRROR})" = Connected ]; then
     timeout ${ZEROED_WITHIN} blkdiscard --zeroout --step 1G ${MIRROR_DEVICE} || drbdadm invalidate-remote ${MIRROR}
   fi

@@ -87,9 +87,10 @@ export default component({
     { on: 'members', group },
     { on: 'one', resources: (ctx: ClusterContext) => [servedThroughVip(ctx, NAME, 'image')] },
   ],
+  // Debian's unit waits for the broker.
   mirrored: (cluster) =>
     isMirrored(cluster, NAME)
-      ? [{ unit: UNIT, after: ['mariadb'], startTimeout: START_TIMEOUT, stopTimeout: START_TIMEOUT }]
+      ? [{ unit: UNIT, after: ['mariadb', 'rabbitmq-server'], startTimeout: START_TIMEOUT, stopTimeout: START_TIMEOUT }]
       : [],
   health: (ctx) =>
     isMirrored(ctx.cluster, NAME)

@@ -9,6 +9,7 @@ import { vipFor } from '../../model/vip.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { databases, serverOptions } from '../oslo/mariadb.ts';
 import {
+  beforeOtherWork,
   mirroredDirectory,
   mirroredGroup,
   mirroredUnit,
@@ -105,6 +106,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
           TimeoutStopSec: '120',
           SendSIGKILL: 'yes',
           LimitNOFILE: '65536',
+          ...beforeOtherWork(ctx.cluster),
         },
       },
       notifies: [UNIT],

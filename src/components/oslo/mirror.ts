@@ -154,8 +154,8 @@ ${sh`echo ${`Pacemaker does not start ${title}`} >&2`}; exit 1
 }
 
 /**
- * For the section `Service` of who holds the addresses. One of a pair does all that is done once, and may run instances too: when it
- * was busy, the check of its balancer came too late, and the addresses left it with all their connections.
+ * For the section `Service` of what all others wait for. One of a pair does all that is done once, and may run instances too. On a
+ * busy one the check of the balancer came too late, and the addresses left it.
  */
 export function beforeOtherWork(cluster: Pick<Cluster, 'services'>): Readonly<Record<string, string>> {
   return hasMirror(cluster) ? { Nice: '-10' } : {};

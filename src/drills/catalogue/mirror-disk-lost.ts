@@ -7,7 +7,7 @@ const drill: Drill = {
   name: 'mirror-disk-lost',
   title: 'Failed disk below the mirrored file system',
   description:
-    'Has DRBD give up the disk of the server that has the mirrored file system: it goes on with that of the other one, and `status` must tell.',
+    'Has DRBD give up the disk of the server that has the mirrored file system: all goes on with that of the other one, and `status` must tell.',
   fault: 'disk-failed',
   component: 'drbd',
   services: ['drbd', 'mariadb'],

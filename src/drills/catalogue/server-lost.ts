@@ -10,7 +10,8 @@ const drill: Drill = {
     'Cuts the power of a controller that runs an instance and leaves it off: the instance must answer again from another host, with all that it wrote.',
   fault: 'host-power-off',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
-  probes: ['instance-ping', 'instance-records', 'token-issue', 'mariadb-set'],
+  // That log-ins go on show other drills; on twins their probes take the processor from what is measured here.
+  probes: ['instance-ping', 'instance-records', 'mariadb-set'],
   // Of a pair the one with the mirror, with which all else is lost too.
   target: ({ instance, hosts, writer, members }) =>
     (members('drbd').length > 0 ? [writer] : hosts).find((host) => host === instance?.host),

@@ -259,6 +259,13 @@ function dashboardConfig({ dashboard, login }: ProbeTargets): readonly ProbeConf
   return [{ probe: 'dashboard-session', ...dashboard, login, connection: 'fresh', periodMs, deadlineMs: 5000 }];
 }
 
+const ASK_KEYSTONE: readonly ProbeName[] = ['http-get', 'token-validate', 'token-issue'];
+
+/** For twins with a kernel of their own, in which Keystone is three times slower: one alone never caught up with the probes. */
+export function slower(config: ProbeConfig): ProbeConfig {
+  return ASK_KEYSTONE.includes(config.probe) ? { ...config, periodMs: 3 * config.periodMs } : config;
+}
+
 export function controlConfig(host: string, port: number): ProbeConfig {
   return { probe: 'control', host, port, periodMs: PERIOD_MS.control, deadlineMs: 1000 };
 }
