@@ -60,8 +60,8 @@ describe('checks that a backend has of its own', () => {
     'process/ctl1/horizon/frozen → dashboard 4',
     // A dead host does not even accept: each check gives up after half a second. The new writer takes longer.
     'host/ctl1 → images 2.55, dashboard 2.55',
-    // The console is looked at every 9 s: 4.5, 1, 0.3, 1.
-    'process/ctl1/nova-novncproxy/frozen → console 6.8',
+    // The console is looked at every 9 s: 4.5, 1.5, 0.5, 1.5.
+    'process/ctl1/nova-novncproxy/frozen → console 8',
   ]);
   // 0.25 + 0.5, then 0.5 + 0.5: what `improve` says for it.
   describe('after the advice', () =>
