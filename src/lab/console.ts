@@ -54,10 +54,16 @@ async function entered(lab: Lab, running: RunningTwin, program: ConsoleProgram):
 function containerEntry(init: number): Argv {
   const groups = twinGroupFiles(readFileSync(`/proc/${init}/cgroup`, 'utf8'));
   const capabilities = capabilityParameters(readFileSync(`/proc/${init}/status`, 'utf8'));
-  const namespaces = ['--mount', '--uts', '--ipc', '--net', '--pid'];
+  const namespaces = ['--mount', '--uts', '--ipc', '--net'];
+  const nsenter = ['nsenter', `--target=${init}`];
+  const forking = [...nsenter, '--pid', '--no-fork', '--', 'sh', '-c', WAIT_SCRIPT, 'wait'];
   const entering: Argv = ['sh', '-c', JOIN_SCRIPT, 'join', String(groups.length), ...groups];
-  return [...entering, 'setpriv', ...capabilities, 'nsenter', `--target=${init}`, ...namespaces, '--'];
+  return [...entering, 'setpriv', ...capabilities, ...forking, ...nsenter, ...namespaces, '--'];
 }
+
+// A shell is the parent, not nsenter: that stops itself when its child is stopped, as every process is for a moment at a
+// shutdown. Nobody would wake it, and the twin could not end before the child is reaped.
+const WAIT_SCRIPT = '"$@"; exit $?';
 
 const JOIN_SCRIPT =
   'count=$1; shift; while [ "$count" -gt 0 ]; do echo $$ > "$1"; shift; count=$((count - 1)); done; exec "$@"';

@@ -144,6 +144,11 @@ describe('a lab of three hosts', () => {
     MINUTES,
   );
 
+  it('keeps a console whose program is stopped for a moment, as every process is at a shutdown', async () => {
+    const text = '(sleep 0.5; kill -CONT $$) & kill -STOP $$; echo went on; exit 3';
+    expect(await consoleRun(lab, 'ctl2', { text, timeout: 4 })).toMatchObject({ stdout: 'went on\n', code: 3 });
+  });
+
   it(
     'plugs a host in again that rebooted from inside',
     async () => {
