@@ -7,7 +7,7 @@ import { HastackError } from '../model/error.ts';
 
 /** What `rehearse` proves: a host, a process, a hang, a database. */
 export function rehearsedDrills({ services }: Pick<Cluster, 'services'>): readonly string[] {
-  const database = 'drbd' in services ? 'mirror-primary-off' : 'galera-writer-off';
+  const database = 'mariadb' in services ? 'mirror-primary-off' : 'galera-writer-off';
   return ['vip-holder-off', 'haproxy-killed', 'keystone-frozen', database];
 }
 

@@ -4,7 +4,7 @@
 // Manuals: nfs.conf(5), nfsd(8), nfsdcld(8), exports(5)
 import { managedHeader } from '../formats/managed-header.ts';
 import { parseCidr, prefixLength } from '../lib/cidr.ts';
-import { hostsWithRole } from '../model/cluster.ts';
+import { hostsWithRole, serviceHosts } from '../model/cluster.ts';
 import type { Cluster } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { ClusterContext, HostContext, MirroredContribution } from '../model/component.ts';
@@ -34,10 +34,7 @@ export default component({
   title: 'Disks of instances on the mirror (NFS)',
   service: 'drbd',
   roles: [],
-  placedOn: ({ services }) => {
-    const hosts = services['drbd']?.['hosts'];
-    return Array.isArray(hosts) ? hosts.map(String) : [];
-  },
+  placedOn: (cluster) => serviceHosts(cluster, 'drbd'),
   after: ['drbd'],
   when: (cluster) => shareAddress(cluster) !== undefined,
   packages: ['nfs-kernel-server'],

@@ -1,6 +1,7 @@
 // The OVN databases of two servers: one of each, on the mirrored file system, started by Pacemaker where that is. Those that
 // read them know both servers and find the one that answers. northd runs on both; one of them works.
 // What is forwarded goes on while they move. Manual: ovsdb(7), Standalone Database Service Model
+import { serviceHosts } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { ClusterContext, HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
@@ -17,7 +18,7 @@ import {
 } from './oslo/mirror.ts';
 import { resourceId } from './oslo/mirror-cib.ts';
 import { MIRROR_DIRECTORY, MIRROR_MARKS } from './oslo/mirror-place.ts';
-import { networkServiceHosts, withOvn } from './oslo/networks.ts';
+import { withOvn } from './oslo/networks.ts';
 import { OVN_DATABASES, OVN_DATABASE_NAMES } from './oslo/ovn.ts';
 import type { OvnDatabase } from './oslo/ovn.ts';
 import { northboundOf } from './ovn-central/backup.ts';
@@ -43,7 +44,7 @@ export default component({
   title: 'OVN databases',
   service: 'neutron',
   roles: ['network'],
-  placedOn: networkServiceHosts,
+  placedOn: (cluster) => serviceHosts(cluster, 'drbd'),
   after: ['certificates', 'firewall', 'drbd'],
   when: (cluster) => withOvn(cluster) && hasMirror(cluster),
   packages: ['ovn-central'],

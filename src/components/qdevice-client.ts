@@ -1,5 +1,6 @@
 // What asks the quorum device for its vote, on every member of Pacemaker. corosync.conf names the device (pacemaker/corosync.ts).
 // Manual: corosync-qdevice(8)
+import { serviceHosts } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
@@ -14,10 +15,7 @@ export default component({
   title: 'Votes of the quorum device',
   service: 'qdevice',
   roles: [],
-  placedOn: ({ services }) => {
-    const hosts = services['pacemaker']?.['hosts'];
-    return Array.isArray(hosts) ? hosts.map(String) : [];
-  },
+  placedOn: (cluster) => serviceHosts(cluster, 'pacemaker'),
   after: ['qdevice', 'pacemaker'],
   startedBy: 'host',
   when: (cluster) => witnessOf(cluster) !== undefined,

@@ -1,6 +1,7 @@
 // One RabbitMQ for two servers: its data are on the mirrored file system, and Pacemaker starts it where that is. Clients know
 // both servers and find the one that answers. To itself it is the same node on either: it talks to nobody but its own tools.
 // Manual: https://www.rabbitmq.com/docs/4.0/relocate
+import { serviceHosts } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { ClusterContext, HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
@@ -41,10 +42,7 @@ export default component({
   title: 'RabbitMQ',
   service: SERVICE,
   roles: ['control'],
-  placedOn: ({ services }) => {
-    const hosts = services[SERVICE]?.['hosts'];
-    return Array.isArray(hosts) ? hosts.map(String) : [];
-  },
+  placedOn: (cluster) => serviceHosts(cluster, SERVICE),
   after: ['certificates', 'firewall', 'drbd'],
   when: (cluster) => isMirrored(cluster, SERVICE),
   packages: ['rabbitmq-server'],

@@ -34,7 +34,8 @@ export interface Began {
 
 export type AttemptResult = Omit<DrillResult, 'attempts'>;
 
-export async function attemptDrill(context: AttemptContext): Promise<AttemptResult> {
+export async function attemptDrill(asked: AttemptContext): Promise<AttemptResult> {
+  const context = { ...asked, drill: onItsHosts(asked) };
   const { run, drill, hosts } = context;
   const startedAt = { epoch: run.clock.now(), monotonic: run.clock.monotonic() };
   const { clock, signal, calmSeconds = 60 } = run;
@@ -77,6 +78,12 @@ export async function attemptDrill(context: AttemptContext): Promise<AttemptResu
     probing.probes.kill();
     await probing.stopEcho();
   }
+}
+
+/** A twin with a kernel of its own starts a whole cloud on one processor, in 5.5 minutes: the tolerance holds for that too. */
+function onItsHosts({ run, drill }: AttemptContext): Drill {
+  if (!run.lab || run.ownKernels !== true || !('nova' in run.cluster.services)) return drill;
+  return { ...drill, healWithinSeconds: drill.healWithinSeconds * run.tolerance };
 }
 
 /** What the spec alone forbids. */

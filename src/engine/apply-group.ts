@@ -99,6 +99,8 @@ async function make(
   switch (move.kind) {
     case 'form':
       return form(run, place, { hosts: move.hosts, unitsOn });
+    case 'inherit':
+      return inherit(run, place, { ...move, units: unitsOn(move.heir) });
     case 'join':
       return onAll(run, move.hosts, (host) => join(run, place, { host, units: unitsOn(host) }));
     case 'restart':
@@ -140,6 +142,18 @@ async function form(
     await waitHealthy(run, place, host);
     await settleUnits(run, place, { host, before: over.unitsOn(host) });
   });
+}
+
+/** No marks: users write as soon as the heir runs, so from then on it is a cluster like any other. */
+async function inherit(
+  run: ApplyRun,
+  place: GroupPlace,
+  { heir, namedBy, units }: Extract<Move, { readonly kind: 'inherit' }> & Pick<OnHost, 'units'>,
+): Promise<void> {
+  await prepareUnits(run, heir, units);
+  await runSteps(run, place, place.group.inherit?.(heir, namedBy).steps ?? []);
+  await waitHealthy(run, place, heir);
+  await settleUnits(run, place, { host: heir, before: units });
 }
 
 async function join(run: ApplyRun, place: GroupPlace, on: OnHost): Promise<void> {

@@ -54,5 +54,6 @@ function looksNew({ id, kind, hosts }: MemberGroup, members: ClusterReadings['me
 
 /** An interrupted first formation has written nothing yet. */
 function holdsData(reading: Extract<MemberReading, { readonly read: true }>): boolean {
-  return (reading.state.trace && !reading.forming) || reading.state.running;
+  const { trace, running, heir, objection } = reading.state;
+  return (trace && !reading.forming) || running || heir !== undefined || objection !== undefined;
 }

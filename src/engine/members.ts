@@ -5,6 +5,7 @@
 //  - a group is formed only when every member was read and none holds a trace of an earlier life; an interrupted
 //    first formation, marked on every member, goes on (nobody can have written anything yet); nor is it formed when
 //    hosts that are no members hold its data;
+//  - data from before there was a group begin it, on the one member that has them; never an empty group beside them;
 //  - data without a running member, or a member that cannot be read while none runs, is refused: `recover` decides;
 //  - members of a quorum join and restart one at a time, and a restart only while all others run;
 //  - a member of a stateless group restarts only while another one serves, or when it is the only member;
@@ -33,6 +34,8 @@ export interface Waiting {
 export type Move =
   /** First-time formation, over all members. */
   | { readonly kind: 'form'; readonly hosts: readonly string[] }
+  /** The heir begins the group with the data that the service had before. */
+  | { readonly kind: 'inherit'; readonly heir: string; readonly namedBy: string }
   | { readonly kind: 'undrain'; readonly host: string }
   /** Bring these into the running group, side by side. */
   | { readonly kind: 'join'; readonly hosts: readonly string[] }
@@ -59,7 +62,7 @@ export function nextMove(group: GroupShape, views: readonly MemberView[]): Move 
   if (!views.some(may)) return { kind: 'done', waiting: [] };
   const running = views.filter((view): view is ReadView => view.read && view.state.running);
   if (running.length === 0)
-    return group.kind === 'quorum' ? startQuorum(group, views) : startStateless(views.filter(may));
+    return group.kind === 'quorum' ? startQuorum(group, views) : (objected(views) ?? startStateless(views.filter(may)));
   const read = views.filter((view): view is ReadView => view.read && may(view));
   const own = running.filter(may);
   const drained = own.find((view) => view.drained);
@@ -100,12 +103,26 @@ function startQuorum(group: GroupShape, views: readonly MemberView[]): Move {
       'Nothing was changed. Give those hosts their roles back in the spec, or name them under services.',
     );
   }
+  const inherited = inheritance(views);
+  const objection = inherited === undefined ? objected(views) : undefined;
+  if (objection !== undefined) return objection;
   const left = views.filter(({ host }) => group.limit?.includes(host) === false).map(({ host }) => host);
   if (left.length > 0) {
     const reason = `${group.id} runs nowhere and would be formed for the first time, but the run leaves out ${left.join(', ')}: a limited run never forms a cluster`;
     return { kind: 'refuse', reason, hint: 'Run it without --limit.' };
   }
-  return { kind: 'form', hosts: views.map(({ host }) => host) };
+  return inherited ?? { kind: 'form', hosts: views.map(({ host }) => host) };
+}
+
+function inheritance(views: readonly MemberView[]): Move | undefined {
+  return views.flatMap((view): readonly Move[] =>
+    view.read && view.state.heir !== undefined ? [{ kind: 'inherit', heir: view.state.heir, namedBy: view.host }] : [],
+  )[0];
+}
+
+function objected(views: readonly MemberView[]): Move | undefined {
+  const [first] = views.flatMap((view) => (view.read ? (view.state.objection ?? []) : []));
+  return first === undefined ? undefined : refuse(first.reason, first.hint);
 }
 
 function startStateless(views: readonly MemberView[]): Move {

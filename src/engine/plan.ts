@@ -12,7 +12,7 @@ import type { DesiredComponent, DesiredState, DesiredStep } from './desired.ts';
 import { groupViews, shapeOf } from './group-views.ts';
 import { readLeftBehind } from './left-behind.ts';
 import { nextMove } from './members.ts';
-import type { MemberView } from './members.ts';
+import type { MemberView, Move } from './members.ts';
 import { oneStepKey, readCluster } from './read.ts';
 import { assess } from './readings.ts';
 import type { Assessment, ClusterReadings } from './readings.ts';
@@ -59,6 +59,7 @@ export function buildPlan(desired: DesiredState, kinds: Kinds, readings: Cluster
     const views = groupViews(step.group, { desired, kinds, members: readings.members, resources: readings.resources });
     const move = nextMove(shapeOf(step.group, desired, readings), views);
     if (move.kind === 'refuse') refusals.push({ group: step.group.id, reason: move.reason, hint: move.hint });
+    changes.push(...inheritanceOf(component.id, step.group, move));
     changes.push(...memberChanges(component.id, step.group, views.filter(may)));
   }
   const leftAlone = assessed.flatMap((each) => each.leftAlone.map((what) => ({ resource: each.resource.id, what })));
@@ -161,6 +162,13 @@ function followingRestart(item: PlacedAssessment, facts: PlanFacts): Assessment[
   return unit.onChange === 'reload'
     ? { action: 'update', reason: `reload: ${cause} changes` }
     : { action: 'restart', reason: `${cause} changes` };
+}
+
+function inheritanceOf(component: string, group: MemberGroup, move: Move): readonly Change[] {
+  if (move.kind !== 'inherit' || group.inherit === undefined) return [];
+  const { what, outage } = group.inherit(move.heir, move.namedBy);
+  const resource = `data:${group.id}`;
+  return [{ host: move.heir, component, resource, action: 'run', reason: what, expectedOutage: outage }];
 }
 
 /** What a member needs that its units do not show. */

@@ -203,8 +203,10 @@ async function followLog(lab: Lab, request: Build, done: AbortSignal): Promise<v
 export function buildProgress(log: string): string | undefined {
   const compiled = log.match(/^ {2}CC /gm)?.length ?? 0;
   if (compiled > 0) return `compiled ${Math.floor(compiled / 100) * 100} files`;
-  const total = /(\d+) newly installed/.exec(log)?.[1];
-  if (total === undefined) return undefined;
+  // Of all runs of apt so far; what it upgrades it sets up too.
+  const runs = [...log.matchAll(/(\d+) upgraded, (\d+) newly installed/g)];
+  if (runs.length === 0) return undefined;
+  const total = runs.reduce((sum, [, upgraded, added]) => sum + Number(upgraded) + Number(added), 0);
   const [fetched, unpacked, ready] = [/^Get:/gm, /^Unpacking /gm, /^Setting up /gm].map(
     (line) => log.match(line)?.length ?? 0,
   );

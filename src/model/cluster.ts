@@ -198,6 +198,12 @@ export function hostsWithRole(cluster: Cluster, ...roles: readonly Role[]): read
   return cluster.hosts.filter((host) => host.roles.some((role) => roles.includes(role)));
 }
 
+/** Names of the hosts that a service runs on; none where the cluster does not have it. */
+export function serviceHosts({ services }: Pick<Cluster, 'services'>, service: string): readonly string[] {
+  const hosts = services[service]?.['hosts'];
+  return Array.isArray(hosts) ? hosts.map(String) : [];
+}
+
 /**
  * Names of the hosts that hold the lock of the cluster and copies of the operator's state. Of two controllers neither may be
  * away: then the members of the database are asked, which are three.

@@ -276,7 +276,7 @@ export interface Component {
   /** Where it runs, by name, when neither `services.<id>.hosts` nor roles say so: one of several parts of a service. */
   readonly placedOn?: (cluster: Cluster) => readonly string[];
   /** Components whose steps are finished before this one's begin, when both are deployed. */
-  readonly after: readonly string[];
+  readonly after: readonly string[] | ((cluster: Cluster) => readonly string[]);
   /** Deployed only when this says so; default: always. */
   readonly when?: (cluster: Cluster) => boolean;
   /** Debian packages; installed in one transaction per host before anything is configured. */

@@ -5,6 +5,7 @@
 // acts on one member at a time, waiting until it is healthy. First-time formation happens only when every
 // member was read and none holds a trace of an earlier cluster (decision 1).
 import type { ResourceId, Script } from './resource.ts';
+import type { Seconds } from './seconds.ts';
 
 export interface MemberState {
   /** Holds data of an earlier life. Always false for stateless services. */
@@ -17,6 +18,18 @@ export interface MemberState {
   readonly getsOn?: boolean;
   /** As it should be, though another member serves, whose place it takes: what is done on one member is not done here. */
   readonly standsBy?: boolean;
+  /** The service has data from before it was a group: the member that begins the group with them. */
+  readonly heir?: string;
+  /** It knows of data that are elsewhere: unless one names an heir, a group that runs nowhere is not started. */
+  readonly objection?: { readonly reason: string; readonly hint: string };
+}
+
+/** How the heir comes to run, alone; the others then join it. Safe to repeat. */
+export interface Inheritance {
+  /** For the plan. */
+  readonly what: string;
+  readonly outage: Seconds;
+  readonly steps: readonly MemberStep[];
 }
 
 /** A script on a host. Steps of one list run one after another. */
@@ -40,6 +53,8 @@ export interface MemberGroup {
   parse(host: string, output: string): MemberState;
   /** First-time formation over all hosts; absent: members are simply started. */
   form?(): readonly MemberStep[];
+  /** In the place of the first formation, for a group whose members can name an heir. */
+  inherit?(heir: string, namedBy: string): Inheritance;
   /** Bring a member that does not run into the running group; absent: start its units. */
   join?(host: string): readonly MemberStep[];
   /** Restart one member; absent: restart its units. */

@@ -63,7 +63,7 @@ export async function connectMysql(target: MysqlTarget, signal?: AbortSignal): P
           ssl: { ca: target.ca, verifyIdentity: verifies(target) && isIP(target.host) === 0 },
         }),
       });
-      if (ended.aborted) connection.destroy();
+      if (ended.aborted) drop(connection);
       checkAddress(connection, target);
       return wrap(connection, target.clock);
     });
@@ -79,14 +79,24 @@ function verifies(target: MysqlTarget): boolean {
 /** mysql2 compares certificates with names only; of an address it would ask for `localhost`. */
 function checkAddress(connection: Connection, target: MysqlTarget): void {
   if (!verifies(target) || isIP(target.host) === 0) return;
-  // Not in mysql2's types: the plain connection beneath, and its socket.
-  const { stream } = (connection as unknown as { readonly connection: { readonly stream: TLSSocket } }).connection;
+  const stream = socketOf(connection);
   // A resumed session shows no certificate; it was compared when the session was made.
   if (stream.isSessionReused()) return;
   const mismatch = checkServerIdentity(target.host, stream.getPeerCertificate());
   if (mismatch === undefined) return;
-  connection.destroy();
+  drop(connection);
   throw mismatch;
+}
+
+/** Not in mysql2's types: the plain connection beneath, and its socket. */
+function socketOf(connection: Connection): TLSSocket {
+  return (connection as unknown as { readonly connection: { readonly stream: TLSSocket } }).connection.stream;
+}
+
+/** mysql2 only says goodbye. A server without power never answers that, and the socket would keep this process alive. */
+function drop(connection: Connection): void {
+  connection.destroy();
+  socketOf(connection).destroy();
 }
 
 /** MariaDB's error number, 2013 for a connection lost under a statement, or the kind of network failure. */
@@ -103,7 +113,7 @@ function wrap(connection: Connection, clock: Clock): MysqlConnection {
   let broken = false;
   const destroy = (): void => {
     broken = true;
-    connection.destroy();
+    drop(connection);
   };
   connection.on('error', destroy);
   return {

@@ -18,7 +18,7 @@ import { underManager } from './managed-units.ts';
 /** The components of this cluster, with the one that installs everybody's packages. */
 export function clusterComponents(cluster: Cluster, registry: readonly Component[]): readonly Deployed[] {
   const own = deployedComponents(cluster, registry);
-  return inOrder(deployedComponents(cluster, [...registry, packagesComponent((host) => demandOf(own, host))]));
+  return inOrder(cluster, deployedComponents(cluster, [...registry, packagesComponent((host) => demandOf(own, host))]));
 }
 
 /** What a golden image is made of: every package that some host of the cluster needs, but for those that refuse each other. */
@@ -77,7 +77,12 @@ function desiredComponent(input: ContextInput, { component, hosts }: Deployed): 
     if (desired.on === 'members') group = desired.group.id;
     return desired.on === 'one' && group !== undefined ? { ...desired, group } : desired;
   });
-  return { id: component.id, title: component.title, after: component.after.filter((id) => known.has(id)), steps };
+  const after = afterOf(component, input.cluster).filter((id) => known.has(id));
+  return { id: component.id, title: component.title, after, steps };
+}
+
+function afterOf({ after }: Component, cluster: Cluster): readonly string[] {
+  return typeof after === 'function' ? after(cluster) : after;
 }
 
 function desiredStep(input: ContextInput, { hosts }: Deployed, step: ComponentStep): DesiredStep {
@@ -107,7 +112,7 @@ function databaseFirst({ deployed }: ContextInput, hosts: Deployed['hosts']): re
 }
 
 /** Stable: a component comes as early as the registry has it and its `after` allow. */
-function inOrder(deployed: readonly Deployed[]): readonly Deployed[] {
+function inOrder(cluster: Cluster, deployed: readonly Deployed[]): readonly Deployed[] {
   const byId = new Map(deployed.map((each) => [each.component.id, each]));
   const done = new Set<string>();
   const ordered: Deployed[] = [];
@@ -115,7 +120,7 @@ function inOrder(deployed: readonly Deployed[]): readonly Deployed[] {
     const { id } = each.component;
     if (done.has(id)) return;
     if (path.includes(id)) throw new Error(`components wait for each other: ${[...path, id].join(' → ')}`);
-    for (const before of each.component.after) {
+    for (const before of afterOf(each.component, cluster)) {
       const earlier = byId.get(before);
       if (earlier !== undefined) visit(earlier, [...path, id]);
     }

@@ -51,7 +51,10 @@ function rulesOfPair(cluster: Cluster): readonly PlacedRule[] {
   const all = clusterRules({ cluster, deployed: new Map(), silentServer: silentServer({ cluster }) });
   return [
     ...all.filter(({ id }) => id === 'mariadb' || id === 'mirror-share'),
-    ...all.filter(({ id }) => id === 'drbd-mirror').map((disks) => ({ ...disks, id: 'drbd' })),
+    // Writes of Galera do not wait for them.
+    ...all
+      .filter(({ id }) => id === 'drbd-mirror' && 'mariadb' in cluster.services)
+      .map((disks) => ({ ...disks, id: 'drbd' })),
   ];
 }
 

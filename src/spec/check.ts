@@ -85,6 +85,7 @@ const JUDGEMENTS: ReadonlySet<string> = new Set<`spec.${SpecRuleFile}`>([
   'spec.existing-ceph',
   'spec.instance-ha-hosts',
   'spec.ipv6-inside',
+  'spec.mirror-hosts',
   'spec.promise-not-kept',
   'spec.quorum-membership',
 ]);

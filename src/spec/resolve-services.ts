@@ -4,7 +4,7 @@ import type { Cluster, FileOverrides, Host, OptionValue, ServiceOptions } from '
 import { sharedAt } from '../model/mirror-share.ts';
 import type { Defaults } from './defaults.ts';
 import { entriesOf, own, withoutUndefined } from './lookup.ts';
-import { placementOf, servicesOf } from './presets/preset.ts';
+import { isOnMirror, placementOf, servicesOf } from './presets/preset.ts';
 import type { Preset } from './presets/preset.ts';
 import { SERVICES, SERVICE_NAMES, isDeployable, isOnEveryHost } from './services.ts';
 import type { ServiceName } from './services.ts';
@@ -42,10 +42,14 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
       const where = placement === 'every' ? placement : placement.join(', else ');
       const why = `the preset ${preset.name} runs it on ${where} ${placement === 'every' ? 'host' : 'hosts'}`;
       if (elsewhere(name)) return [name, { ...options, hosts: [] }];
-      const listed = defaults.take(['services', name, 'hosts'], listOf(options['hosts']), {
-        value: waits(name) ? [] : placedOn(placement, hosts),
-        why,
-      });
+      const pair = isOnMirror(preset, name) ? listOf(optionsOf(spec, 'drbd')['hosts']) : undefined;
+      const listed = defaults.take(
+        ['services', name, 'hosts'],
+        listOf(options['hosts']),
+        pair === undefined
+          ? { value: waits(name) ? [] : placedOn(placement, hosts), why }
+          : { value: waits(name) ? [] : pair, why: 'its data are on the mirror' },
+      );
       // In the order of the spec: member lists in files must not depend on how the user sorted this list.
       const members = hosts.map((host) => host.name).filter((host) => listed.includes(host));
       return [name, { ...options, hosts: options['mode'] === 'single' ? members.slice(0, 1) : members }];
@@ -73,6 +77,8 @@ function wantedServices(spec: ClusterSpec, preset: Preset): readonly ServiceName
     ...(needsPacemaker(spec, preset) ? ['pacemaker'] : []),
     ...((own(spec.services, 'monitoring') ?? false) === false ? [] : ['exporters']),
   ]);
+  // Galera takes the place of the one database of a pair.
+  if ((own(spec.services, 'galera') ?? false) !== false) inPreset.delete('mariadb');
   return SERVICE_NAMES.filter((name) => {
     if (isOnEveryHost(name)) return false;
     const asked = own(spec.services, name);

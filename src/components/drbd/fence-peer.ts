@@ -5,9 +5,9 @@
 // be switched off: its services cannot end while their writes wait. When nobody does it, it goes on as it is.
 // Manual: drbd.conf-8.4(5), fence-peer; Pacemaker Explained, "Node Attributes" (terminate)
 import type { HostContext } from '../../model/component.ts';
+import { thirdParty } from '../../model/mirror.ts';
 import { sh } from '../../remote/shell.ts';
 import { BOTH_HAVE_LOOKED, LINK } from '../oslo/mirror-link.ts';
-import { witnessOf } from '../oslo/witness.ts';
 
 export const FENCE_PATH = '/usr/local/lib/hastack/mirror';
 
@@ -40,7 +40,7 @@ ${handOver(ctx)}exec /usr/lib/drbd/crm-fence-peer.sh --timeout ${FENCED_WITHIN} 
 }
 
 function handOver(ctx: HostContext): string {
-  const witness = witnessOf(ctx.cluster);
+  const witness = thirdParty(ctx.cluster);
   const other = ctx.members('drbd').find(({ name }) => name !== ctx.host.name)?.name;
   if (witness === undefined || other === undefined) return '';
   const terminate = sh`crm_attribute --node ${ctx.host.name} --name terminate --lifetime reboot`;

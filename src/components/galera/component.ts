@@ -26,7 +26,7 @@ export default component({
   id: 'galera',
   title: 'MariaDB Galera',
   roles: ['control', 'database'],
-  after: ['certificates', 'firewall'],
+  after: ['certificates', 'firewall', 'drbd'],
   when: (cluster) => 'galera' in cluster.services,
   packages: ['mariadb-server', 'mariadb-backup', 'galera-4', 'python3-pymysql', 'socat'],
   units: ['mariadb.service'],

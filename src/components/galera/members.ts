@@ -4,14 +4,18 @@
 import type { ClusterContext } from '../../model/component.ts';
 import type { MemberGroup, MemberState, MemberStep } from '../../model/member-group.ts';
 import { restartUnitScript, startUnitScript } from '../../resources/unit-scripts.ts';
+import { hasMirror } from '../oslo/mirror.ts';
 import { TELL_ARRIVAL, describeArrival, getsOn, parseArrival, startMember } from './arrival.ts';
 import { MARK_SCRIPT } from './formation.ts';
+import { TELL_PAIR, fromMirror, hasCopy, parsePair } from './from-mirror.ts';
 
 /** Not counted while a full copy gets on. */
 const START_TIMEOUT = 900;
 
 export function galeraGroup(ctx: ClusterContext): MemberGroup {
   const hosts = ctx.members('galera').map((host) => host.name);
+  const pair = ctx.members('drbd').map((host) => host.name);
+  const inherits = hasMirror(ctx.cluster);
   return {
     id: 'galera',
     hosts,
@@ -20,8 +24,9 @@ export function galeraGroup(ctx: ClusterContext): MemberGroup {
     startTimeout: START_TIMEOUT,
     restartOutage: { low: 0, expected: 1, high: 3 },
     read: () => ({ text: READ, timeout: 20 }),
-    parse: (_host, output) => parseMember(output),
+    parse: (host, output) => ({ ...parseMember(output), ...parsePair(output.split('\n'), { host, inherits }) }),
     form: () => hosts.map((host, index) => (index === 0 ? formStep(host) : joinStep(host))),
+    inherit: (heir, namedBy) => fromMirror({ heir, namedBy, pair }, formStep(heir)),
     join: (host) => [joinStep(host)],
     restart: (host) => [
       {
@@ -45,7 +50,7 @@ for path in /var/lib/mysql/*/; do
   name=\${path%/}; name=\${name##*/}
   case "$name" in mysql|performance_schema|sys|'#'*|lost+found) ;; *) printf 'database %s\\n' "$name" ;; esac
 done
-${TELL_ARRIVAL}`;
+${TELL_PAIR}${TELL_ARRIVAL}`;
 
 const NO_CLUSTER = '00000000-0000-0000-0000-000000000000';
 
@@ -70,7 +75,7 @@ export function parseMember(output: string): MemberState {
   const unit = lines.find((line) => line.startsWith('unit '))?.slice(5) ?? 'unknown';
   const arrival = parseArrival(lines);
   return {
-    trace: uuid !== NO_CLUSTER || databases > 0,
+    trace: uuid !== NO_CLUSTER || (databases > 0 && !hasCopy(lines)),
     running,
     getsOn: getsOn(arrival),
     detail: running

@@ -14,7 +14,7 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
-import { beforeOtherWork } from '../oslo/mirror.ts';
+import { beforeOtherWork, hasMirror } from '../oslo/mirror.ts';
 import { balancedEndpoints } from '../oslo/vips.ts';
 import { HEALTH_PORT, MEASURED, METRICS_PORT, PEERS_PORT, haproxySections } from './config.ts';
 import {
@@ -41,7 +41,8 @@ export default component({
   id: 'haproxy',
   title: 'HAProxy',
   roles: ['control', 'balancer'],
-  after: ['certificates', 'firewall'],
+  // Of a pair that grows, the old way to the databases holds until Galera has them.
+  after: (cluster) => ['certificates', 'firewall', ...(hasMirror(cluster) ? ['galera'] : [])],
   when: (cluster) => 'haproxy' in cluster.services,
   packages: ['haproxy', 'socat'],
   units: ['haproxy.service'],

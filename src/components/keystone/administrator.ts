@@ -48,7 +48,9 @@ export function letsAdministratorIn(ctx: ClusterContext): string {
   const ask = sh`curl -s -m 10 -o /dev/null -w '%{http_code}' --cacert ${CA_FILE} -H 'Content-Type: application/json' --data-binary @- ${`${url}/auth/tokens`}`;
   return `[ "$(${withInput(ask, body)}\n)" != 401 ] || {
 ${administratorPassword(ctx)}
-${withInput(program('why'), PROGRAM, ' >&3')}
+# Keystone also says 401 when its database is away, for which this would wait for ever.
+export OS_DATABASE__MAX_RETRIES=1 OS_DATABASE__DB_MAX_RETRIES=1
+${withInput(`timeout 45 ${program('why')}`, PROGRAM, ' >&3')}
 false
 }`;
 }

@@ -19,10 +19,9 @@ import {
 } from '../oslo/database-copy.ts';
 import { SCRATCH_SCRIPTS } from '../oslo/database-scratch.ts';
 import { keepStopped, letStart, MIRROR_IS_HERE } from '../oslo/mirror-halt.ts';
-import { MIRROR_DIRECTORY, MIRROR_MARKS } from '../oslo/mirror-place.ts';
+import { DATABASES_ON_MIRROR as DATA, MIRROR_DIRECTORY, MIRROR_MARKS } from '../oslo/mirror-place.ts';
 
 const NAME = 'mariadb';
-const DATA = `${MIRROR_DIRECTORY}/${NAME}`;
 const HOURS = 3600;
 
 export function mariadbBackup(ctx: ClusterContext): Backup {

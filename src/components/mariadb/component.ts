@@ -4,6 +4,7 @@
 // Manual: https://mariadb.com/kb/en/systemd/
 import { component } from '../../model/component.ts';
 import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
+import type { MemberGroup } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { vipFor } from '../../model/vip.ts';
 import { configFile } from '../../resources/config-file.ts';
@@ -18,7 +19,7 @@ import {
   whereItRuns,
 } from '../oslo/mirror.ts';
 import { resourceId } from '../oslo/mirror-cib.ts';
-import { MIRROR_DIRECTORY } from '../oslo/mirror-place.ts';
+import { DATABASES_LEFT, DATABASES_ON_MIRROR } from '../oslo/mirror-place.ts';
 import { mariadbBackup } from './backup.ts';
 
 const NAME = 'mariadb';
@@ -87,7 +88,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       format: 'my-cnf',
       tree: {
         mariadbd: {
-          datadir: `${MIRROR_DIRECTORY}/${NAME}`,
+          datadir: DATABASES_ON_MIRROR,
           'bind-address': ctx.address('internal'),
           ...serverOptions(NAME),
         },
@@ -119,12 +120,28 @@ function hostResources(ctx: HostContext): readonly Resource[] {
   ];
 }
 
-function group(ctx: ClusterContext) {
-  return mirroredGroup({
+const IN_GALERA = {
+  reason: 'the databases have left the mirror for Galera: an empty one would take their place',
+  hint: 'Nothing was changed. Write services: { galera: true } in the spec again; there is no way back to a pair.',
+};
+
+function group(ctx: ClusterContext): MemberGroup {
+  const mirrored = mirroredGroup({
     id: NAME,
     hosts: ctx.members(NAME).map(({ name }) => name),
     resource: resourceId(NAME),
     answers: ANSWERS,
     startTimeout: START_TIMEOUT,
   });
+  return {
+    ...mirrored,
+    read: (host) => {
+      const read = mirrored.read(host);
+      return { ...read, text: `! ls -d ${DATABASES_LEFT}* 2>/dev/null || exit 0\n${read.text}` };
+    },
+    parse: (host, output) =>
+      output.startsWith(DATABASES_LEFT)
+        ? { trace: false, running: false, detail: 'moved to Galera', objection: IN_GALERA }
+        : mirrored.parse(host, output),
+  };
 }

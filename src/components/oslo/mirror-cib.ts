@@ -15,7 +15,8 @@ import { MIRROR, MIRROR_CLONE, MIRROR_DEVICE, MIRROR_DIRECTORY, MIRROR_FILES } f
 /** Who comes back after a failure does not take the services away from the other. */
 const STAY = { 'resource-stickiness': '1000' };
 /** After so many failures on one server the other one tries; what failed longer ago is forgotten. */
-const FAILURES = { 'migration-threshold': '3', 'failure-timeout': '600s' };
+export const TRIES = 3;
+const FAILURES = { 'migration-threshold': String(TRIES), 'failure-timeout': '600s' };
 /**
  * Pacemaker does no more than two things at once for each processor of a server, and fewer when that is busy. Without this a
  * small one had its log-ins wait until images and queues are there. It begins with the highest.
@@ -27,6 +28,7 @@ export function mirrorMarkup(ctx: ClusterContext): Told {
   return {
     resources: [...link.resources, promotable(), files()],
     constraints: [
+      ...ctx.members('drbd').map(({ name }) => onlyOn(name)),
       ...link.constraints,
       markup('rsc_colocation', {
         id: 'files-on-primary',
@@ -41,6 +43,12 @@ export function mirrorMarkup(ctx: ClusterContext): Told {
       }),
     ],
   };
+}
+
+/** All of the mirror is looked for, and runs, on its two servers and no other host. */
+function onlyOn(node: string): Markup {
+  const all = { 'rsc-pattern': `^${MIRROR}-`, 'resource-discovery': 'exclusive' };
+  return markup('rsc_location', { id: `${MIRROR}-on-${node}`, ...all, node, score: '0' });
 }
 
 /** DRBD runs on both, and one is promoted. */

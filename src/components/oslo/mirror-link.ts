@@ -1,5 +1,5 @@
-// Who of a pair still reaches the others. Pacemaker has both servers ping the quorum device over the network of the services: it
-// is on it, and neither of the two. Services whose data are mirrored go to the server that reaches it.
+// Who of a pair still reaches the others. Pacemaker has both servers ping the quorum device, or a third member, over the network of
+// the services: it is on it, and neither of the two. Services whose data are mirrored go to the server that reaches it.
 //
 // A ping and not the state of the interface (ocf:heartbeat:ethmonitor): that stays up behind a switch that forwards nothing. What
 // both lose within the dampening is written at once, as when the quorum device restarts: then both are alike, and nothing moves.
@@ -8,11 +8,11 @@
 // Manuals: ocf_pacemaker_ping(7); Pacemaker Explained, "Moving Resources Due to Connectivity Changes"
 import { markup } from '../../formats/xml-write.ts';
 import type { ClusterContext } from '../../model/component.ts';
+import { thirdParty } from '../../model/mirror.ts';
 import { pairs } from '../../resources/pacemaker.ts';
 import { attributes, operations } from './mirror-markup.ts';
 import type { Told } from './mirror-markup.ts';
 import { MIRROR_CLONE } from './mirror-place.ts';
-import { witnessOf } from './witness.ts';
 
 /** The attribute of each member: 1 when it was answered, else 0. */
 export const LINK = 'mirror-link';
@@ -27,9 +27,9 @@ export const BOTH_HAVE_LOOKED = LOOK_EVERY + LOOK_TAKES;
 /** More than all that keeps services where they are: 1000 for each, and the 10000 by which DRBD's agent wants to stay primary. */
 const PREFERENCE = '100000';
 
-/** Without a quorum device nobody can tell whose link is cut. */
+/** Without a third one nobody can tell whose link is cut. */
 export function linkMarkup(ctx: ClusterContext): Told {
-  const witness = witnessOf(ctx.cluster);
+  const witness = thirdParty(ctx.cluster);
   if (witness === undefined) return { resources: [], constraints: [] };
   const options = {
     name: LINK,

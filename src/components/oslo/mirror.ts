@@ -2,7 +2,7 @@
 // on the other server when this one is lost (mirror-cib.ts). hastack only says what is to run, and restarts what runs with an
 // older configuration.
 import type { Cluster } from '../../model/cluster.ts';
-import type { ClusterContext, HostContext } from '../../model/component.ts';
+import type { ClusterContext, HostContext, MirroredContribution } from '../../model/component.ts';
 import type { MemberGroup, MemberState } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
@@ -11,7 +11,7 @@ import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { runOnce } from '../../resources/run.ts';
 import { movingUnit } from '../../resources/unit.ts';
 import { STARTED_HERE } from '../pacemaker/unit-agent.ts';
-import { resourceId, unitMarkup } from './mirror-cib.ts';
+import { TRIES, resourceId, unitMarkup } from './mirror-cib.ts';
 import { MIRROR_DIRECTORY, USERS_PROJECT } from './mirror-place.ts';
 
 export function hasMirror(cluster: Pick<Cluster, 'services'>): boolean {
@@ -65,7 +65,7 @@ export function takeOver({ name, owner }: Pick<Directory, 'name' | 'owner'>): st
 export function mirroredUnit(ctx: HostContext, name: string, startTimeout: number): readonly Resource[] {
   return [
     configFile(ctx, {
-      path: `/etc/systemd/system/${name}.service.d/hastack-mirror.conf`,
+      path: mirrorDropIn(name),
       format: 'systemd',
       tree: { Unit: { ConditionPathExists: `${STARTED_HERE}/${name}`, AssertPathIsMountPoint: MIRROR_DIRECTORY } },
     }),
@@ -73,11 +73,22 @@ export function mirroredUnit(ctx: HostContext, name: string, startTimeout: numbe
   ];
 }
 
+export function mirrorDropIn(unit: string): string {
+  return `/etc/systemd/system/${unit}.service.d/hastack-mirror.conf`;
+}
+
 /** A step on one host: Pacemaker starts the unit where the mirror is, after the units before it. */
 export function runsWithMirror(ctx: ClusterContext, unit: string): readonly Resource[] {
-  const wanted = ctx.contributions('mirrored').find((each) => each.unit === unit);
+  const wanted = mirroredUnits(ctx).find((each) => each.unit === unit);
   if (wanted === undefined) throw new Error(`no component contributed the unit ${unit}`);
   return [pacemakerConfiguration({ part: resourceId(unit), properties: {}, ...unitMarkup(wanted) })];
+}
+
+/** Each comes after those only that are on the mirror too: Galera is not. */
+export function mirroredUnits(ctx: ClusterContext): readonly MirroredContribution[] {
+  const all = ctx.contributions('mirrored');
+  const isThere = (name: string): boolean => all.some(({ unit }) => unit === name);
+  return all.map((each) => ({ ...each, after: (each.after ?? []).filter(isThere) }));
 }
 
 interface GroupOptions {
@@ -145,6 +156,8 @@ while :; do
   ${locate(resource)}
   [ -z "$where" ] || exit 0
   [ "$(date +%s)" -lt "$deadline" ] || break
+  # It has given up on both servers.
+  [ "$(${sh`attrd_updater --query --all --name ${`fail-count-${resource}#start_0`}`} 2>/dev/null | grep -c 'value="[${TRIES}-9I]')" -lt 2 ] || break
   sleep 1
 done
 timeout 20 crm_mon --one-shot --exclude=all --include=failures,fencing-pending >&2 || :

@@ -1,5 +1,6 @@
 // What the quorum device and its clients share: where it is, and the key database that both read.
 // Manuals: corosync-qdevice(8), "MODEL NET TLS CONFIGURATION"; certutil(1), pk12util(1)
+import { serviceHosts } from '../../model/cluster.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource, ResourceId } from '../../model/resource.ts';
@@ -11,9 +12,8 @@ import { CA_FILE, TLS_DIRECTORY } from './sections.ts';
 export const QNETD_PORT = 5403;
 
 /** The host of the quorum device. */
-export function witnessOf({ services }: Pick<Cluster, 'services'>): string | undefined {
-  const hosts = services['qdevice']?.['hosts'];
-  return Array.isArray(hosts) && hosts.length > 0 ? String(hosts[0]) : undefined;
+export function witnessOf(cluster: Pick<Cluster, 'services'>): string | undefined {
+  return serviceHosts(cluster, 'qdevice')[0];
 }
 
 interface Database {

@@ -9,6 +9,7 @@ import type { Markup } from '../../formats/xml-write.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext, ManagedUnit } from '../../model/component.ts';
 import { majority } from '../../model/failure.ts';
+import { thirdParty } from '../../model/mirror.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sha256Hex } from '../../lib/hash.ts';
 import { sh } from '../../remote/shell.ts';
@@ -16,7 +17,7 @@ import { file } from '../../resources/file.ts';
 import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
-import { hasMirror } from '../oslo/mirror.ts';
+import { hasMirror, mirroredUnits } from '../oslo/mirror.ts';
 import { mirrorMarkup, unitMarkup } from '../oslo/mirror-cib.ts';
 import { witnessOf } from '../oslo/witness.ts';
 import { hostLeaves, hostReturns } from './absence.ts';
@@ -86,8 +87,22 @@ function files(ctx: HostContext): readonly Resource[] {
   ];
 }
 
-function daemons(): readonly Resource[] {
-  return [unit('corosync', { onChange: 'nothing' }), unit('pacemaker', { onChange: 'nothing' })];
+function daemons({ cluster }: HostContext): readonly Resource[] {
+  return [
+    ...(witnessOf(cluster) === undefined ? [withoutThirdVote()] : []),
+    unit('corosync', { onChange: 'nothing' }),
+    unit('pacemaker', { onChange: 'nothing' }),
+  ];
+}
+
+/** Of a cluster that had a quorum device. Before Corosync reads its file again: the vote would count beside that of a new member. */
+function withoutThirdVote(): Resource {
+  const client = 'corosync-qdevice.service';
+  return runOnce({
+    name: 'no-quorum-device',
+    unless: `! systemctl --quiet is-active ${client}`,
+    script: `systemctl --quiet disable --now ${client}`,
+  });
 }
 
 /** Every member has the same file by now; any of them has all read theirs again. */
@@ -133,7 +148,7 @@ function properties(ctx: ClusterContext): Readonly<Record<string, string>> {
     // Busy members would do one thing at a time, and fencing would wait in line. What they do for us costs little.
     'load-threshold': '1000%',
     // Two that have lost each other, and nobody to say who goes on: the one with the mirror is the last to be switched off.
-    ...(hasMirror(ctx.cluster) && witnessOf(ctx.cluster) === undefined ? { 'priority-fencing-delay': '10s' } : {}),
+    ...(hasMirror(ctx.cluster) && thirdParty(ctx.cluster) === undefined ? { 'priority-fencing-delay': '10s' } : {}),
   };
 }
 
@@ -141,7 +156,7 @@ function properties(ctx: ClusterContext): Readonly<Record<string, string>> {
 function told(ctx: ClusterContext, units: readonly ManagedUnit[]): readonly Resource[] {
   const devices = fenceDevices(ctx);
   const watchdogs = watchdogFencing(ctx.cluster, devices.hosts);
-  const mirrored = hasMirror(ctx.cluster) ? [mirrorMarkup(ctx), ...ctx.contributions('mirrored').map(unitMarkup)] : [];
+  const mirrored = hasMirror(ctx.cluster) ? [mirrorMarkup(ctx), ...mirroredUnits(ctx).map(unitMarkup)] : [];
   return [
     pacemakerConfiguration({
       properties: { ...properties(ctx), ...watchdogs.properties },

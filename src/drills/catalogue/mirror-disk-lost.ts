@@ -7,7 +7,7 @@ const drill: Drill = {
   name: 'mirror-disk-lost',
   title: 'Failed disk below the mirrored file system',
   description:
-    'Has DRBD give up the disk of the server that has the mirrored file system: all goes on with that of the other one, and `status` must tell.',
+    'Has DRBD give up the disk of the server that has the mirrored file system: the services move to the other one, and `status` must tell.',
   fault: 'disk-failed',
   component: 'drbd',
   services: ['drbd', 'mariadb'],
@@ -15,11 +15,12 @@ const drill: Drill = {
   target: ({ writer }) => writer,
   wants: 'a server with the mirrored file system',
   makeFault: ({ hosts }, host) => loseDisk({ hosts, host }),
+  // The services move, as when the whole server is lost.
   limits: () => ({
-    'http-get': { median: 1, worst: 1 },
-    'token-validate': { median: 10, worst: 10 },
-    'token-issue': { median: 10, worst: 10 },
-    'mariadb-set': { median: 10, worst: 10 },
+    'http-get': { median: 30, worst: 30 },
+    'token-validate': { median: 30, worst: 30 },
+    'token-issue': { median: 30, worst: 30 },
+    'mariadb-set': { median: 30, worst: 30 },
   }),
   duringFault: ({ health }) => noticed(health, 'disk'),
   holdSeconds: 30,

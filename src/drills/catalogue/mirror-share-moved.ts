@@ -10,7 +10,7 @@ const drill: Drill = {
   description:
     'Cuts the power of the server that has the mirror while an instance of the other one writes to its volume: it may wait, but get no error and lose nothing.',
   fault: 'host-power-off',
-  services: ['drbd', 'cinder', 'neutron', 'nova', 'glance'],
+  services: ['drbd', 'mariadb', 'cinder', 'neutron', 'nova', 'glance'],
   shape: volumesAreShared,
   probes: ['instance-records', 'mariadb-set'],
   target: ({ writer, instance }) => (instance === undefined || instance.host === writer ? undefined : writer),

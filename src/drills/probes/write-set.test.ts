@@ -1,5 +1,8 @@
 // The write probe against a real MySQL-protocol server on this machine that refuses, hangs and breaks off.
 // What was acknowledged, refused and unknown must be told apart, for only the first may be called lost.
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import mysql from 'mysql2';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { systemClock } from '../../lib/system-clock.ts';
@@ -119,6 +122,26 @@ describe('writeSet', () => {
     set.close();
     port = 1;
     expect(await make().write()).toMatchObject({ outcome: 'refused', error: 'refused' });
+  });
+
+  it('keeps no socket to a server that never answers its goodbye', async () => {
+    const behind = connect(port, '127.0.0.1');
+    const silent = createServer({ allowHalfOpen: true }, (client) => client.pipe(behind, { end: false }).pipe(client));
+    await once(silent.listen(0, '127.0.0.1'), 'listening');
+    ({ port } = silent.address() as AddressInfo);
+    const accepted = once(silent, 'connection') as Promise<[Socket]>;
+    const set = make();
+    expect(await set.write()).toMatchObject({ outcome: 'acknowledged' });
+    const [client] = await accepted;
+    const sockets = (): number => process.getActiveResourcesInfo().filter((kind) => kind === 'TCPSocketWrap').length;
+    const before = sockets();
+    set.close();
+    await once(client, 'end');
+    await systemClock.sleep(50);
+    const closed = before - sockets();
+    for (const each of [client, behind]) each.destroy();
+    silent.close();
+    expect(closed).toBe(1);
   });
 
   it('sees a read that misses what was just acknowledged', async () => {

@@ -1,6 +1,7 @@
 // Neutron with OVN: a RAFT of databases, gateways that watch each other over the tunnels. What they do not see: a
 // gateway that lost only its way to the outside. With agents (backend: ovs) their components say how they fail.
 // Manual: ovn-architecture(7)
+import { serviceHosts } from '../../model/cluster.ts';
 import { atLeast, majority } from '../../model/failure.ts';
 import type { Interruption, PlacedRule } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
@@ -30,7 +31,8 @@ function ovnParts(ctx: RuleContext): readonly PlacedRule[] {
     source: 'OVN BFD interval and multiplier; measured 2.6 s',
   });
   // Two are no majority when one fails: of a pair one server has them, on the mirrored disk.
-  const pair = ctx.hosts.length < 3 && ctx.cluster.availability.engine === 'pacemaker';
+  const mirror = serviceHosts(ctx.cluster, 'drbd');
+  const pair = mirror.length > 0 || (ctx.hosts.length < 3 && ctx.cluster.availability.engine === 'pacemaker');
   const promoted = {
     name: 'the databases start where the mirror is',
     seconds: seconds(2, 5, 30),
@@ -38,7 +40,11 @@ function ovnParts(ctx: RuleContext): readonly PlacedRule[] {
   };
   if (pair) {
     return [
-      singleUnderPacemaker(ctx, { id: 'ovn-db', title: 'OVN databases' }, promoted),
+      singleUnderPacemaker(
+        mirror.length > 0 ? { ...ctx, hosts: mirror } : ctx,
+        { id: 'ovn-db', title: 'OVN databases' },
+        promoted,
+      ),
       gateway(ctx, { id: 'ovn-gateway', title: 'OVN gateways' }, moved),
     ];
   }

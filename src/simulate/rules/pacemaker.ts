@@ -1,8 +1,10 @@
 // Pacemaker and Corosync as the mover of VIPs and of services that run once, and the pair with mirrored disks.
 // A lost host must be fenced before anything of it is started elsewhere; without a majority nothing is started at all.
 // Manuals: corosync.conf(5), https://clusterlabs.org/projects/pacemaker/doc/, https://linbit.com/drbd-user-guide/
+import { serviceHosts } from '../../model/cluster.ts';
 import { atLeast, majority } from '../../model/failure.ts';
 import type { FailureRule, FaultKind, Interruption, Need, PlacedRule, Term } from '../../model/failure.ts';
+import { thirdParty } from '../../model/mirror.ts';
 import { SHARE_TIMES, shareAddress } from '../../model/mirror-share.ts';
 import { seconds } from '../../model/seconds.ts';
 import { interruption, placed, textOption } from './context.ts';
@@ -17,8 +19,7 @@ export function pacemaker(ctx: RuleContext): readonly PlacedRule[] {
 }
 
 function arbiters(ctx: RuleContext): readonly string[] {
-  const listed = ctx.cluster.services['qdevice']?.['hosts'];
-  return Array.isArray(listed) ? listed.map(String) : [];
+  return serviceHosts(ctx.cluster, 'qdevice');
 }
 
 /** Members and quorum device vote. Two without one: `two_node` gives either the right to go on once the other is fenced. */
@@ -101,7 +102,7 @@ const TOKEN_PER_NODE = 0.65;
 const CONSENSUS = 1.2;
 
 function lostHost(ctx: RuleContext): readonly Term[] {
-  const token = TOKEN + Math.max(0, ctx.hosts.length - 2) * TOKEN_PER_NODE;
+  const token = TOKEN + Math.max(0, serviceHosts(ctx.cluster, 'pacemaker').length - 2) * TOKEN_PER_NODE;
   const declared = Number((token * (1 + CONSENSUS)).toFixed(2));
   return [
     {
@@ -187,9 +188,9 @@ export function drbd(ctx: RuleContext): readonly PlacedRule[] {
     source: 'drbd.conf fence-peer',
   });
   const withoutDisk = interruption({
-    name: 'writes wait until the lost mirror is outdated',
-    seconds: seconds(1, 7, 10),
-    source: 'drbd.conf fence-peer; measured 7 s',
+    name: 'if it is that of the primary, the services move to the server that has a disk',
+    seconds: seconds(0, 25, 60),
+    source: 'ocf:linbit:drbd adjust_master_score; measured 27 s',
   });
   return [
     placed(
@@ -242,7 +243,8 @@ function share(ctx: RuleContext): PlacedRule {
 
 /** When the server that serves loses its link, somebody else must say so: the other one only knows that it hears nothing. */
 function link(ctx: RuleContext): PlacedRule {
-  const others = arbiters(ctx);
+  const third = thirdParty(ctx.cluster);
+  const others = third === undefined ? [] : [third];
   const rule = placed(
     ctx,
     { id: 'mirror-link', title: 'the link of the server that has the mirror' },
@@ -278,7 +280,8 @@ export function activeStandby(ctx: RuleContext): readonly PlacedRule[] | undefin
 /** Cinder's, of a pair whose volumes are on an NFS server: it owns them, so only one runs. */
 export function movingVolumeService(ctx: RuleContext): PlacedRule {
   const named = { id: 'cinder-volume', title: 'Cinder volume service', vip: 'internal' };
-  return standby(ctx, { ...named, requires: ['pacemaker', 'drbd', 'database', 'messaging'] }, [
+  const hosts = serviceHosts(ctx.cluster, 'drbd');
+  return standby({ ...ctx, hosts }, { ...named, requires: ['pacemaker', 'drbd', 'database', 'messaging'] }, [
     ...MIRROR,
     DATABASE,
     { name: 'Cinder starts it', seconds: seconds(3, 6, 30), source: 'cinder-volume.service' },

@@ -39,6 +39,11 @@ export function placementOf(preset: Preset, service: ServiceName): Placement {
   return own(preset.services, service) ?? SERVICES[service].runsOn ?? ON_CONTROL;
 }
 
+/** One of two servers runs it, with its data on the mirrored file system. */
+export function isOnMirror(preset: Preset, service: string): boolean {
+  return 'drbd' in preset.services && own(preset.options, service)?.['mode'] === 'active-standby';
+}
+
 const ON_CONTROL: Placement = ['control'];
 const ON_BALANCERS: Placement = ['balancer', 'control'];
 

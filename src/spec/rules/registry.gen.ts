@@ -20,6 +20,7 @@ import instanceHaHosts from './instance-ha-hosts.ts';
 import invalidName from './invalid-name.ts';
 import invalidRecipient from './invalid-recipient.ts';
 import ipv6Inside from './ipv6-inside.ts';
+import mirrorHosts from './mirror-hosts.ts';
 import missingAddress from './missing-address.ts';
 import missingInterface from './missing-interface.ts';
 import missingVip from './missing-vip.ts';
@@ -74,6 +75,7 @@ export const SPEC_RULES = [
   invalidName,
   invalidRecipient,
   ipv6Inside,
+  mirrorHosts,
   missingAddress,
   missingInterface,
   missingVip,
@@ -129,6 +131,7 @@ export type SpecRuleFile =
   | 'invalid-name'
   | 'invalid-recipient'
   | 'ipv6-inside'
+  | 'mirror-hosts'
   | 'missing-address'
   | 'missing-interface'
   | 'missing-vip'

@@ -61,9 +61,20 @@ export class Deployment {
 
   /** Writes the spec and boots the twins; nothing is deployed yet. `octet` keeps the addresses of labs apart. */
   static async up(name: string, octet: number, extra = ''): Promise<Deployment> {
-    await run(join(ROOT, 'hastack'), ['--version']);
     const deployment = new Deployment(name, octet, await scratch());
     await deployment.writeSpec(extra);
+    return Deployment.booted(deployment);
+  }
+
+  /** The same with a whole spec, whose cluster has this name. */
+  static async of(name: string, spec: string): Promise<Deployment> {
+    const deployment = new Deployment(name, 0, await scratch());
+    await writeFile(deployment.spec, spec);
+    return Deployment.booted(deployment);
+  }
+
+  private static async booted(deployment: Deployment): Promise<Deployment> {
+    await run(join(ROOT, 'hastack'), ['--version']);
     const { code, stderr } = await deployment.cli(['lab', 'up']);
     if (code === 0) {
       deployment.names = (await deployment.lab()).names;
