@@ -44,7 +44,8 @@ while :; do
   code=0 niceness=0 catching_up=
   if [ "$patience" -gt 0 ]; then
     niceness=${YIELDING_NICENESS}
-    catch_up &
+    # It stays until it is ended below: its number might be another process's by then.
+    { catch_up || :; exec sleep infinity; } &
     catching_up=$!
   fi
   sh -c 'echo $$ > "$1/cgroup.procs"; shift; exec nice -n "$@"' twin "$container" "$niceness" "$@" || code=$?

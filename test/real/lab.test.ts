@@ -152,26 +152,24 @@ describe('a lab of three hosts', () => {
   it(
     'plugs a host in again that rebooted from inside',
     async () => {
-      const before = (await consoleRun(lab, 'ctl2', 'cat /proc/sys/kernel/random/boot_id; echo here > /run/before'))
-        .code;
-      expect(before).toBe(0);
+      expect((await consoleRun(lab, 'ctl3', 'echo here > /run/before')).code).toBe(0);
       // One of its processes is slow to end.
       const slow = run('sh', [
         '-euc',
-        'group=$(find /sys/fs/cgroup -path "*/$1/ctl2/container/payload/init.scope"); echo $$ > "$group/cgroup.procs"; exec sleep 4',
+        'group=$(find /sys/fs/cgroup -path "*/$1/ctl3/container/payload/init.scope"); echo $$ > "$group/cgroup.procs"; exec sleep 4',
         'slow',
         lab.names.cgroup,
       ]);
       await systemClock.sleep(500);
-      await consoleRun(lab, 'ctl2', 'systemctl reboot');
-      await until('ctl2 rebooted', 60, async () =>
+      await consoleRun(lab, 'ctl3', 'systemctl reboot');
+      await until('ctl3 rebooted', 60, async () =>
         // It may go down between any two looks.
-        consoleRun(lab, 'ctl2', 'test ! -e /run/before && systemctl is-active ssh').then(
+        consoleRun(lab, 'ctl3', 'test ! -e /run/before && systemctl is-active ssh').then(
           ({ code }) => code === 0,
           () => false,
         ),
       );
-      await until('ctl2 answers', 20, async () => pings(lab, 'ctl1', '10.81.0.12'));
+      await until('ctl3 answers', 20, async () => pings(lab, 'ctl1', '10.81.0.13'));
       await slow;
     },
     2 * MINUTES,

@@ -7,7 +7,7 @@ import { systemClock } from '../../src/lib/system-clock.ts';
 import { MIRROR_DISK } from '../../src/resources/mirror-disk.ts';
 import type { Deployment } from './support/deployment.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
-import { deployPair, expectRows, expectWhole, pairUp, primaryOf } from './support/pair.ts';
+import { campaignSpec, deployPair, expectRows, expectWhole, pairUp, primaryOf } from './support/pair.ts';
 import { SERVERS, redChecks, standbyOf, whileWriting } from './support/pair.ts';
 
 const LONG = { timeout: 15 * MINUTES };
@@ -64,6 +64,7 @@ it('goes on with a disk that is slow, and without one that returns errors', LONG
     pair.on(host, `dmsetup load weak ${table(target)} && dmsetup resume --noudevsync weak`);
   const attach = async (disk: string) =>
     pair.on(host, `set -e; drbdadm detach mirror; ln -sfn ${disk} ${MIRROR_DISK}; drbdadm attach mirror`);
+  await pair.on(host, 'apt-get install -y -qq dmsetup');
   const own = (await pair.on(host, `readlink ${MIRROR_DISK}`)).trim();
   await pair.on(host, `drbdadm detach mirror && dmsetup create --noudevsync weak ${table('linear /dev/ubdb 0')}`);
   await pair.on(host, 'dmsetup mknodes');
@@ -128,23 +129,18 @@ it('grows with its disks, rebooted one after the other', LONG, async () => {
   await expectWhole(pair);
 });
 
-it('says soon that MariaDB starts on neither server, and goes on when the spec is mended', LONG, async () => {
+it('writes no option that MariaDB would not start with', LONG, async () => {
   const sound = await readFile(pair.spec, 'utf8');
   await writeFile(pair.spec, `${sound}config:\n  my.cnf: { mariadbd: { no_such_option: 1 } }\n`);
-  // The first restarts what runs; the second finds that it runs nowhere.
-  for (const _ of [1, 2]) {
-    const { code, failures, seconds } = await pair.apply();
-    say(`${seconds.toFixed(0)} s: ${failures[0]?.message}`);
-    expect([code, seconds < 300]).toEqual([4, true]);
-  }
+  const { failures } = await pair.apply();
   await writeFile(pair.spec, sound);
-  await succeeds('apply', '--yes');
-  await green();
+  expect(failures[0]?.message).toContain("unknown variable 'no_such_option=1'");
+  expect(await redChecks(pair)).toEqual([]);
+  expect((await pair.plan()).changes.filter((change) => change.includes('file:'))).toEqual([]);
 });
 
 it('loses acknowledged rows in a total power cut when MariaDB does not flush at commit', LONG, async () => {
-  const unflushed = 'config:\n  my.cnf: { mariadbd: { innodb_flush_log_at_trx_commit: 2 } }\n';
-  await writeFile(pair.spec, (await readFile(pair.spec, 'utf8')) + unflushed);
+  await writeFile(pair.spec, await campaignSpec('pair-unflushed'));
   await succeeds('apply', '--yes');
   const { code, stdout } = await pair.cli(['drill', '--lab', '--yes', '--json', 'power-cut-total']);
   const [drill] = (JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as { drills: { reason: string }[] }).drills;

@@ -32,6 +32,8 @@ const START_TIMEOUT = 600;
 const STOP_TIMEOUT = 300;
 const DATA = { name: NAME, owner: 'mysql' } as const;
 const ANSWERS = 'timeout 10 mariadb-admin ping';
+/** There is no other member that would go on while this one does not start. It opens no data for this. */
+const TAKES_OPTIONS = 'mariadbd --defaults-file="$1" --user=mysql --datadir=/nonexistent --help --verbose >/dev/null';
 
 const endpoint: EndpointContribution = {
   name: NAME,
@@ -93,6 +95,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
           ...serverOptions(NAME),
         },
       },
+      validate: TAKES_OPTIONS,
       notifies: [UNIT],
     }),
     configFile(ctx, {

@@ -14,7 +14,7 @@ export const MIRROR_IS_HERE = `mountpoint -q ${MIRROR_DIRECTORY} || { echo 'the 
 /** Ends the shell when one of them goes on. Safe to repeat. */
 export function keepStopped(units: readonly Halted[]): string {
   const patience = Math.max(...units.map(({ stopTimeout }) => stopTimeout)) + 30;
-  return `${units.map(({ unit }) => `${sh`timeout 30 crm_resource --resource ${resourceId(unit)} --meta --set-parameter target-role --parameter-value Stopped`} >/dev/null || exit 1`).join('\n')}
+  return `${units.map(({ unit }) => `${sh`timeout 30 crm_resource ${metaOf(resourceId(unit))} --set-parameter target-role --parameter-value Stopped`} >/dev/null || exit 1`).join('\n')}
 deadline=$(($(date +%s) + ${patience}))
 for unit in ${sh`${units.map(({ unit }) => unit)}`}; do
   until case "$(systemctl is-active "$unit")" in inactive | failed) true ;; *) false ;; esac; do
@@ -31,8 +31,13 @@ export function letStart(units: readonly Pick<Halted, 'unit'>[]): string {
     .map(
       (
         id,
-      ) => `${sh`timeout 30 crm_resource --resource ${id} --meta --delete-parameter target-role`} >/dev/null || exit 1
+      ) => `${sh`timeout 30 crm_resource ${metaOf(id)} --delete-parameter target-role`} >/dev/null || exit 1
 ${sh`timeout 30 crm_resource --cleanup --resource ${id}`} >/dev/null 2>&1 || :`,
     )
     .join('\n');
+}
+
+/** Our own set of attributes: another one would stay behind, empty, and show in every plan. */
+function metaOf(id: string): readonly string[] {
+  return ['--resource', id, '--meta', '--set-name', `${id}-meta`];
 }

@@ -2,6 +2,7 @@
 // not serve them; with `:newer-first` it has all that was written, and serves alone. Nobody runs `recover`.
 import { hasMirror } from '../../components/oslo/mirror.ts';
 import type { Drill } from '../drill.ts';
+import { servedAlone } from '../faults/kernel-log.ts';
 import { staggeredReturn } from '../faults/staggered-return.ts';
 import type { Return } from '../faults/staggered-return.ts';
 
@@ -35,6 +36,11 @@ function bothOff(name: string, first: Return['first']): Drill {
       'token-issue': { median: 900, worst: 900 },
       'mariadb-set': { median: 900, worst: 900 },
     }),
+    afterwards: async (context, newer) => {
+      const older = context.placement.members('drbd').find((host) => host !== newer) ?? newer;
+      if (first === 'older') return (await servedAlone(context, older)) ? `${older} served its older data` : undefined;
+      return (await servedAlone(context, newer)) ? undefined : `${newer} had all data, and waited for ${older}`;
+    },
     untilRepaired: true,
     holdSeconds: 3,
     holdAtMostSeconds: 3,

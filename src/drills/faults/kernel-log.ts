@@ -11,6 +11,14 @@ export async function bothWrote(context: FaultContext): Promise<string | undefin
   return said.some((line) => line !== '') ? `${pair.join(' and ')} both wrote while they were apart` : undefined;
 }
 
+/** Whether DRBD was promoted there since the boot before it met the other server. */
+export async function servedAlone({ hosts }: FaultContext, host: string): Promise<boolean> {
+  const text = `set -e
+log=$(journalctl --quiet --output=cat --boot _TRANSPORT=kernel)
+printf '%s\\n' "$log" | grep -m 1 -o -E 'role\\( Secondary -> Primary|peer\\( Unknown -> '`;
+  return (await mustRun(hosts, host, { text })).startsWith('role');
+}
+
 /** A client of NFS that has lost a lock gives errors for that file from then on. */
 export async function lostLocks(context: FaultContext): Promise<string | undefined> {
   const host = context.placement.instance?.host;

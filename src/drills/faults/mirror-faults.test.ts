@@ -12,7 +12,7 @@ import { loseDisk } from './disk-lost.ts';
 import { bothWrite } from './evidence.ts';
 import type { Fault } from './fault.ts';
 import { mayBeFenced } from './fenced.ts';
-import { bothWrote, lostLocks } from './kernel-log.ts';
+import { bothWrote, lostLocks, servedAlone } from './kernel-log.ts';
 import { leavesItToPeople, splitBrain } from './split-brain.ts';
 import { staggeredReturn } from './staggered-return.ts';
 
@@ -149,16 +149,27 @@ describe('power of a pair', () => {
   }
 
   it.each([
-    ['older', ['on srv2 20', 'on srv1 320']],
-    ['newer', ['on srv1 20', 'on srv2 320']],
+    ['older', ['on srv2 0', 'on srv1 300']],
+    ['newer', ['on srv1 0', 'on srv2 300']],
   ] as const)('comes back with the %s data first', async (first, back) => {
     const seen: string[] = [];
     const at = place(seen);
     const fault = staggeredReturn(at, { newer: 'srv1', older: 'srv2', first, gapSeconds: 300 });
     await Promise.all([fault.inject(), at.clock.runAll()]);
-    expect(seen.toSorted()).toEqual(['off srv1 20', 'off srv2 0', 'off srv2 20']);
+    expect(seen.toSorted()).toEqual(['off srv1 0', 'off srv2 0', 'off srv2 0']);
     await Promise.all([fault.heal(), at.clock.runAll()]);
     expect(seen.slice(3)).toEqual(back);
+  });
+
+  it.each([
+    ['cs:WFConnection ro:Primary/Unknown ds:UpToDate/Outdated', 3],
+    ['cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown', 1],
+  ])('cuts the second one only when it has gone on alone: %s', async (state, cuts) => {
+    const seen: string[] = [];
+    says('srv1', state);
+    const both = { newer: 'srv1', older: 'srv2', first: 'newer', gapSeconds: 300 } as const;
+    await Promise.allSettled([staggeredReturn({ ...place(seen), hosts: pair() }, both).inject()]);
+    expect(seen).toHaveLength(cuts);
   });
 
   it('heals a server that was fenced only when it is back', async () => {
@@ -192,6 +203,13 @@ describe('what kernels have logged', () => {
   it('tells that disks of instances give errors', async () => {
     expect(await lostLocks(after(CALM))).toBeUndefined();
     expect(await lostLocks(after('echo "NFS: 10.10.10.9: lost 2 locks"'))).toContain('srv2 get errors');
+  });
+
+  it('tells whether a server served before it met the other', async () => {
+    const promoted = 'echo "drbd0: role( Secondary -> Primary )"';
+    const met = 'echo "drbd0: peer( Unknown -> Secondary ) conn( WFReportParams -> WFBitMapS )"';
+    expect(await servedAlone(after(`${promoted}; ${met}`), 'srv1')).toBe(true);
+    expect(await servedAlone(after(`${met}; ${promoted}`), 'srv1')).toBe(false);
   });
 
   it('takes a log that cannot be read for no proof', async () => {

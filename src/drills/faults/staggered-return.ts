@@ -2,12 +2,20 @@
 //
 // The one that goes first is out of date by then: the other one has written alone. The cluster switches a lost server on again, so
 // it is cut a second time, with the other one.
+import { mustRun } from '../hosts.ts';
 import type { Fault } from './fault.ts';
 import { awaitLogIn } from './power-cut.ts';
 import type { PowerCutPlace } from './power-cut.ts';
 
-/** Until the lost server is fenced, and the other one writes without it. */
-const ALONE_SECONDS = 20;
+/** The lost server is fenced, and the other one has written without it for a moment. */
+const WRITES_ALONE = {
+  text: `for _ in $(seq 100); do
+  ! grep -q '^ *0: .* ds:UpToDate/Outdated . r' /proc/drbd || { sleep 2; exit 0; }
+  sleep 1
+done
+echo 'it does not go on alone' >&2; exit 1`,
+  timeout: 150,
+};
 /** Booting takes two minutes at most on a busy machine. */
 const BOOT_SECONDS = 240;
 
@@ -21,7 +29,7 @@ export interface Return {
 }
 
 export function staggeredReturn(place: PowerCutPlace, { newer, older, first, gapSeconds }: Return): Fault {
-  const { actions, clock } = place;
+  const { actions, clock, hosts } = place;
   const both = first === 'newer' ? [newer, older] : [older, newer];
   return {
     kind: 'power-cut',
@@ -33,7 +41,7 @@ export function staggeredReturn(place: PowerCutPlace, { newer, older, first, gap
     },
     inject: async (signal) => {
       await actions.powerOff(older, signal);
-      await clock.sleep(ALONE_SECONDS * 1000, signal);
+      await mustRun(hosts, newer, { ...WRITES_ALONE, signal });
       await Promise.all(both.map((host) => actions.powerOff(host, signal)));
     },
     heal: async (signal) => {
