@@ -56,6 +56,8 @@ function overview(names) {
     'Seconds, of the worst run. `power-cut-staggered-runbook` is no drill of hastack: it shows what a recipe that many follow',
     'after a power cut loses, where `recover` loses nothing. The seconds of both `power-cut-staggered` campaigns end when the',
     'power returned; those of `power-cut-total` count until users were served again, as reports do now.',
+    '`pair-unflushed` must fail: it is the control for flushing at commit. The runs of `pair/mirror-both-off` had a second lab',
+    'beside them; in the first of `newer-first` the server had not yet gone on alone when it was cut, and so waited.',
     'Runs before 2026-12-18 were made while dead hosts were given up later (`docs/design/0032`).',
     '',
   ];

@@ -150,7 +150,7 @@ describe('predict', () => {
     const cut = { ...primary, kind: 'nic-cut' } as const;
     expect(predict(pair, cut, 'mariadb-set')?.expected).toBe(31);
     const disk = { ...primary, kind: 'disk-failed', component: 'drbd' } as const;
-    expect(predict(pair, disk, 'mariadb-set')).toEqual(seconds(1, 7, 10));
+    expect(predict(pair, disk, 'mariadb-set')).toEqual(seconds(0, 25, 60));
     expect(predict(pair, disk, 'http-get')).toEqual(NO_TIME);
   });
 

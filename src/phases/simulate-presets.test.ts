@@ -246,7 +246,7 @@ describe('two-node-drbd: everything active on srv1, the internal VIP on srv2', (
     'process/srv1/keystone/frozen → identity 2.8',
     'process/srv1/memcached → identity ok',
     // The other mirror serves.
-    'disk/srv1/data → identity 7',
+    'disk/srv1/data → identity 25',
     'disk/srv1/data + disk/srv2/data → identity down',
     'network/management → identity down',
     'external/operator → identity ok',

@@ -50,7 +50,7 @@ export function letsAdministratorIn(ctx: ClusterContext): string {
 ${administratorPassword(ctx)}
 # Keystone also says 401 when its database is away, for which this would wait for ever.
 export OS_DATABASE__MAX_RETRIES=1 OS_DATABASE__DB_MAX_RETRIES=1
-${withInput(`timeout 45 ${program('why')}`, PROGRAM, ' >&3')}
+${withInput(program('why'), PROGRAM, ' >&3')}
 false
 }`;
 }
@@ -69,5 +69,5 @@ export function administratorPassword(ctx: ClusterContext): string {
 }
 
 function program(mode: 'why' | 'mend'): string {
-  return sh`runuser -u keystone -- python3 -I - ${mode}`;
+  return sh`runuser -u keystone -- timeout ${mode === 'why' ? 45 : 240} python3 -I - ${mode}`;
 }

@@ -665,6 +665,8 @@
 </clone>
 <rsc_location id="hastack-fence-srv1" rsc="fence-srv1" node="srv1" score="-INFINITY"/>
 <rsc_location id="hastack-fence-srv2" rsc="fence-srv2" node="srv2" score="-INFINITY"/>
+<rsc_location id="hastack-mirror-on-srv1" rsc-pattern="^mirror-" resource-discovery="exclusive" node="srv1" score="0"/>
+<rsc_location id="hastack-mirror-on-srv2" rsc-pattern="^mirror-" resource-discovery="exclusive" node="srv2" score="0"/>
 <rsc_location id="hastack-primary-with-link" rsc="mirror-clone">
   <rule id="mirror-link-rule" role="Promoted" score="100000">
     <expression id="mirror-link-answered" attribute="mirror-link" operation="gt" value="0" type="number"/>
