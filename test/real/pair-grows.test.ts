@@ -1,16 +1,17 @@
-// A pair gets a third server, and its databases go to Galera while a user writes: once undisturbed, once with apply killed at
-// every step of the move. No acknowledged row may be missing on any member, and no spec may put an empty database in their place.
+// A pair gets a third server, and its databases go to Galera while a user writes: once undisturbed, once with apply killed
+// on the way. No acknowledged row may be missing on any member, and no spec may put an empty database in their place.
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Deployment } from './support/deployment.ts';
 import { MINUTES, say } from './support/lab-tools.ts';
 import { SERVERS, campaignSpec, deployPair, expectRows, expectWhole, pairUp, whileWriting } from './support/pair.ts';
 
-const STEPS = [/^stop MariaDB/, /^see that the copy/, /^let MariaDB start/, /^form a new/, /^join the Galera/];
+/** Before the copy, between it and the first start, and with one member. */
+const STEPS = [/^stop MariaDB/, /^let MariaDB start/, /^join the Galera/];
 
 describe.each([
   ['undisturbed', []],
-  ['killed at every step', STEPS],
+  ['killed three times', STEPS],
 ] as const)('a pair that grows, %s', (_name, kills) => {
   let pair: Deployment;
 

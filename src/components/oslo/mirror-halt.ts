@@ -29,9 +29,7 @@ export function letStart(units: readonly Pick<Halted, 'unit'>[]): string {
   return units
     .map(({ unit }) => resourceId(unit))
     .map(
-      (
-        id,
-      ) => `${sh`timeout 30 crm_resource ${metaOf(id)} --delete-parameter target-role`} >/dev/null || exit 1
+      (id) => `${sh`timeout 30 crm_resource ${metaOf(id)} --delete-parameter target-role`} >/dev/null || exit 1
 ${sh`timeout 30 crm_resource --cleanup --resource ${id}`} >/dev/null 2>&1 || :`,
     )
     .join('\n');
