@@ -80,7 +80,8 @@ export default component({
 function group(ctx: ClusterContext, options: Pick<ApiGroupOptions, 'id' | 'endpoint'>) {
   const { check } = options.endpoint;
   const healthPath = check.kind === 'http' ? check.path : '/';
-  return apiGroup(ctx, { ...options, component: NAME, unit: options.id, healthPath, startTimeout: 120 });
+  // At first all of Nova starts at once, beside Neutron: on one processor that took more than two minutes.
+  return apiGroup(ctx, { ...options, component: NAME, unit: options.id, healthPath, startTimeout: 300 });
 }
 
 function hostResources(ctx: HostContext): readonly Resource[] {
