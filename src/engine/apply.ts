@@ -11,6 +11,7 @@ import { ApplyRun } from './apply-run.ts';
 import { applyResources } from './apply-step.ts';
 import { interrupted } from './connect.ts';
 import type { Connections, EngineContext } from './context.ts';
+import { memberGroups } from './desired.ts';
 import type { DesiredComponent, DesiredStep } from './desired.ts';
 import type { Waiting } from './members.ts';
 import { isAbort, onHosts } from './parallel.ts';
@@ -69,11 +70,10 @@ function whyAborted(signal: AbortSignal): HastackError {
 async function judgeRefusals(run: ApplyRun): Promise<void> {
   const patience = run.planned.desired.limit === undefined ? REFUSAL_PATIENCE_MS : 0;
   for (const refusal of run.planned.plan.refusals) {
-    const group = run.planned.desired.components
-      .flatMap(({ steps }) => steps)
-      .flatMap((step) => (step.on === 'members' && step.group.id === refusal.group ? [step.group] : []))[0];
-    const { resources, leftBehind } = run.planned.readings;
-    const mayPass = group?.hosts.every((host) => resources.has(host)) === true && !leftBehind?.has(group.id);
+    const group = memberGroups(run.planned.desired).find(({ id }) => id === refusal.group);
+    const { resources, leftBehind, misplaced } = run.planned.readings;
+    const lasts = leftBehind?.has(refusal.group) === true || misplaced?.has(refusal.group) === true;
+    const mayPass = group?.hosts.every((host) => resources.has(host)) === true && !lasts;
     try {
       if (group !== undefined && mayPass && (await refusalPasses(run, group, patience))) continue;
     } catch (error) {

@@ -40,3 +40,7 @@ export interface DesiredState {
   /** Only these hosts are changed (limit.ts); absent: all. */
   readonly limit?: readonly string[];
 }
+
+export function memberGroups({ components }: Pick<DesiredState, 'components'>): readonly MemberGroup[] {
+  return components.flatMap(({ steps }) => steps.flatMap((step) => (step.on === 'members' ? [step.group] : [])));
+}

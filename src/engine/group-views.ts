@@ -17,7 +17,8 @@ export interface GroupFacts {
 
 export function shapeOf(group: MemberGroup, desired: DesiredState, readings: ClusterReadings): GroupShape {
   const { id, kind } = group;
-  return { id, kind, limit: desired.limit, leftBehind: readings.leftBehind?.get(id) };
+  const { leftBehind, misplaced } = readings;
+  return { id, kind, limit: desired.limit, leftBehind: leftBehind?.get(id), misplaced: misplaced?.get(id) };
 }
 
 export function groupViews(group: MemberGroup, facts: GroupFacts): readonly MemberView[] {

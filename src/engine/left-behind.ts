@@ -3,6 +3,7 @@
 // read too. Hosts that cannot be reached say nothing.
 import type { MemberGroup } from '../model/member-group.ts';
 import type { Connections } from './context.ts';
+import { memberGroups } from './desired.ts';
 import type { DesiredState } from './desired.ts';
 import { onHosts } from './parallel.ts';
 import { readMembers, sessionOf } from './read.ts';
@@ -18,9 +19,7 @@ export async function readLeftBehind(
   given: { readonly connections: Connections; readonly members: ClusterReadings['members'] },
 ): Promise<LeftBehind> {
   const { connections, members } = given;
-  const groups = desired.components
-    .flatMap(({ steps }) => steps.flatMap((step) => (step.on === 'members' ? [step.group] : [])))
-    .filter((group) => looksNew(group, members));
+  const groups = memberGroups(desired).filter((group) => looksNew(group, members));
   const found = new Map<string, string[]>();
   const outsideOf = (host: string): readonly MemberGroup[] =>
     groups.filter((group) => !group.hosts.includes(host) && couldHold(group, host));

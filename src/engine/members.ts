@@ -6,11 +6,12 @@
 //    first formation, marked on every member, goes on (nobody can have written anything yet); nor is it formed when
 //    hosts that are no members hold its data;
 //  - data from before there was a group begin it, on the one member that has them; never an empty group beside them;
+//  - a group that was made for other hosts is refused, whatever runs;
 //  - data without a running member, or a member that cannot be read while none runs, is refused: `recover` decides;
 //  - members of a quorum join and restart one at a time, and a restart only while all others run;
 //  - a member of a stateless group restarts only while another one serves, or when it is the only member;
 //  - under a limit only its hosts are moved, judged by what all members say, and a group is never formed by it.
-import type { MemberState } from '../model/member-group.ts';
+import type { MemberState, Objection } from '../model/member-group.ts';
 import type { UnitNeed } from './readings.ts';
 
 export type MemberView =
@@ -54,10 +55,13 @@ export interface GroupShape {
   readonly limit?: readonly string[] | undefined;
   /** Its data on hosts that are no members, each as `ctl1 (Synced, size 3)`. */
   readonly leftBehind?: readonly string[] | undefined;
+  /** It was made for other hosts. */
+  readonly misplaced?: Objection | undefined;
 }
 
 /** `views` holds every member, in the order of the group. */
 export function nextMove(group: GroupShape, views: readonly MemberView[]): Move {
+  if (group.misplaced !== undefined) return refuse(group.misplaced.reason, group.misplaced.hint);
   const may = ({ host }: { readonly host: string }): boolean => group.limit?.includes(host) !== false;
   if (!views.some(may)) return { kind: 'done', waiting: [] };
   const running = views.filter((view): view is ReadView => view.read && view.state.running);

@@ -11,6 +11,7 @@ import type { Connections, EngineContext, Kinds } from './context.ts';
 import type { DesiredComponent, DesiredState, DesiredStep } from './desired.ts';
 import { groupViews, shapeOf } from './group-views.ts';
 import { readLeftBehind } from './left-behind.ts';
+import { readMisplaced } from './made-for.ts';
 import { nextMove } from './members.ts';
 import type { MemberView, Move } from './members.ts';
 import { oneStepKey, readCluster } from './read.ts';
@@ -34,7 +35,8 @@ export async function planCluster(
   const prepared = withConfigHashes(desired, context.kinds);
   const readings = await readCluster(context, prepared, connections);
   const leftBehind = await readLeftBehind(context, prepared, { connections, members: readings.members });
-  return buildPlan(prepared, context.kinds, { ...readings, leftBehind });
+  const misplaced = await readMisplaced(context, prepared, connections);
+  return buildPlan(prepared, context.kinds, { ...readings, leftBehind, misplaced });
 }
 
 export function planReady({ changes }: Plan): RunEvent {

@@ -6,6 +6,7 @@ import { asUnit } from './config-hash.ts';
 import { kindOf } from './context.ts';
 import type { Kinds } from './context.ts';
 import type { LeftBehind } from './left-behind.ts';
+import type { Misplaced } from './made-for.ts';
 
 export type MemberReading =
   | { readonly read: true; readonly state: MemberState; readonly forming: boolean; readonly drained: boolean }
@@ -25,6 +26,8 @@ export interface ClusterReadings {
   readonly unread: ReadonlyMap<string, string>;
   /** Data of groups that would be formed for the first time, on hosts that are no members. */
   readonly leftBehind?: LeftBehind;
+  /** Groups that were made for other hosts than the spec names. */
+  readonly misplaced?: Misplaced;
 }
 
 export interface Assessment {

@@ -21,7 +21,12 @@ export interface MemberState {
   /** The service has data from before it was a group: the member that begins the group with them. */
   readonly heir?: string;
   /** It knows of data that are elsewhere: unless one names an heir, a group that runs nowhere is not started. */
-  readonly objection?: { readonly reason: string; readonly hint: string };
+  readonly objection?: Objection;
+}
+
+export interface Objection {
+  readonly reason: string;
+  readonly hint: string;
 }
 
 /** How the heir comes to run, alone; the others then join it. Safe to repeat. */
@@ -51,6 +56,12 @@ export interface MemberGroup {
   /** Reads one member. Fast: part of every plan. */
   read(host: string): Script;
   parse(host: string, output: string): MemberState;
+  /** For a group that no spec moves to other hosts. */
+  readonly madeFor?: {
+    /** For any host: prints the hosts that the group was made for, one a line; nothing where it never was. */
+    readonly read: Script;
+    objection(hosts: readonly string[]): Objection;
+  };
   /** First-time formation over all hosts; absent: members are simply started. */
   form?(): readonly MemberStep[];
   /** In the place of the first formation, for a group whose members can name an heir. */

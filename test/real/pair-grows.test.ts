@@ -36,6 +36,13 @@ describe.each([
     expect(await refusals(other.replace(/^services:\n(?: .*\n)+/m, ''))).toMatch(/an empty Galera would take/);
   });
 
+  it('refuses to give the mirror to another server', { timeout: 2 * MINUTES }, async () => {
+    const other = (await campaignSpec('pair-grown')).replace('hosts: [srv1, srv2]', 'hosts: [srv1, srv3]');
+    expect(await refusals(other)).toMatch(
+      /the mirror is between srv1 and srv2, and the spec gives it to srv1 and srv3/,
+    );
+  });
+
   it('shows the way and goes it', { timeout: 30 * MINUTES }, async () => {
     expect((await pair.plan()).changes).toContainEqual(expect.stringMatching(/^srv[12] data:galera$/));
     const written = await whileWriting(pair, async () => {

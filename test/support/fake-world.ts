@@ -31,6 +31,7 @@ export interface FakeHost {
 
 export type FakeCommand =
   | { readonly op: 'read-files'; readonly names: readonly string[] }
+  | { readonly op: 'print-file'; readonly name: string }
   | { readonly op: 'write-file'; readonly name: string; readonly content: string }
   | { readonly op: 'read-rows'; readonly names: readonly string[] }
   | { readonly op: 'write-row'; readonly name: string }
@@ -122,6 +123,8 @@ export class FakeWorld {
     switch (command.op) {
       case 'read-files':
         return JSON.stringify(command.names.map((name) => host.files.get(name) ?? null));
+      case 'print-file':
+        return host.files.get(command.name) ?? '';
       case 'write-file':
         if (this.failingFiles.has(command.name)) throw new Failed('No space left on device');
         host.files.set(command.name, command.content);

@@ -278,6 +278,32 @@ describe('what is away or broken', () => {
     expect((await run(world, { desired: shared })).outcome?.failures).toEqual([]);
   });
 
+  test('a group that was made for other hosts is refused, also when only a host outside it knows', async () => {
+    const world = await deployed();
+    const madeFor: MemberGroup['madeFor'] = {
+      read: { text: JSON.stringify({ op: 'print-file', name: 'pair' }) },
+      objection: (hosts) => ({ reason: `made for ${hosts.join()}`, hint: 'name them' }),
+    };
+    const on = (hosts: readonly string[]): DesiredState => {
+      const plain = fakeCluster(HOSTS, { keystoneConfig: 'k2' });
+      const components = plain.components.map((component) => ({
+        ...component,
+        steps: component.steps.map((step) =>
+          step.on === 'members' && step.group.id === 'keystone'
+            ? { ...step, group: { ...step.group, hosts, madeFor } }
+            : step,
+        ),
+      }));
+      return { ...plain, components };
+    };
+    world.host('ctl2').files.set('pair', 'ctl1\nctl2\n');
+    const before = HOSTS.map((host) => world.host(host).writes);
+    const { outcome } = await run(world, { desired: on(['ctl1', 'ctl3']) });
+    expect(outcome?.failures).toMatchObject([{ message: 'made for ctl1,ctl2', hint: 'name them' }]);
+    expect(HOSTS.map((host) => world.host(host).writes)).toEqual(before);
+    expect((await run(world, { desired: on(['ctl1', 'ctl2']) })).outcome?.failures).toEqual([]);
+  });
+
   test('a host that lacks the addresses of members is no reason to fail', async () => {
     const plain = fakeCluster(HOSTS);
     const components = plain.components.map((component) => ({

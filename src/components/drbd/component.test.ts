@@ -2,9 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import { runShell } from '../../../test/support/run-shell.ts';
+import { memberGroups } from '../../engine/desired.ts';
 import { writeXml } from '../../formats/xml-write.ts';
 import { clusterComponents, desiredState } from '../../phases/desired.ts';
 import type { FileDesired } from '../../resources/file.ts';
+import { MIRROR_DISK } from '../../resources/mirror-disk.ts';
 import type { PacemakerDesired } from '../../resources/pacemaker.ts';
 import { checkSpec } from '../../spec/check.ts';
 import { initText } from '../../spec/init.ts';
@@ -44,6 +46,14 @@ describe('a pair of servers', () => {
       (step) => step.on === 'one' && step.resources.some(({ id }) => id === 'run:keystone-db-sync'),
     );
     expect(schema).toMatchObject({ candidates: ['srv1', 'srv2'], group: 'drbd' });
+  });
+
+  it('reads of a server with a mirrored disk which two it was made for', () => {
+    const script = memberGroups(state).find(({ id }) => id === 'drbd')?.madeFor?.read.text ?? '';
+    const read = (disk: string) =>
+      runShell(`${script.replace(MIRROR_DISK, disk).replace('/etc/drbd.d/mirror.res', '')} <<'END'
+${fileOf('srv1', '/etc/drbd.d/mirror.res')}END`).stdout;
+    expect([read('/proc/self'), read('/nonexistent')]).toEqual(['srv1\nsrv2\n', '']);
   });
 
   it('tells Pacemaker nothing early that it would tell otherwise in the end', () => {

@@ -2,14 +2,16 @@
 // Guarantees: a write that was reported as done is on both disks, or the other server is known to be off and out of date.
 // A disk is taken only when it is empty. On failure of a server the other has all that was reported as written.
 // Manual: https://linbit.com/drbd-user-guide/users-guide-drbd-8-4/
+import { listed } from '../../lib/text.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
 import { disksFor } from '../../model/disks.ts';
+import type { MemberGroup } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
-import { mirrorDisk } from '../../resources/mirror-disk.ts';
+import { MIRROR_DISK, mirrorDisk } from '../../resources/mirror-disk.ts';
 import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { unit } from '../../resources/unit.ts';
 import { hasMirror, mirroredGroup } from '../oslo/mirror.ts';
@@ -23,6 +25,7 @@ import { mirrorRecovery } from './recovery.ts';
 import { mirrorReplacement } from './replacement.ts';
 import { grownDisk, grownFiles, roomOfUsers } from './room.ts';
 
+const RESOURCE_FILE = `/etc/drbd.d/${MIRROR}.res`;
 const VERIFY = 'hastack-mirror-verify';
 /** Seconds until Pacemaker has promoted and mounted it. */
 const MOUNTED_WITHIN = 240;
@@ -59,7 +62,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
   return [
     file({ path: `${FENCE_PATH}/cibadmin`, content: CIBADMIN, mode: '0755' }),
     file({ path: `${FENCE_PATH}/fence-peer`, content: fencePeer(ctx), mode: '0755' }),
-    file({ path: `/etc/drbd.d/${MIRROR}.res`, content: configuration, mode: '0600', secret: true }),
+    file({ path: RESOURCE_FILE, content: configuration, mode: '0600', secret: true }),
     inKernel(),
     mirrorDisk({ choice: disksFor(ctx.host, ctx.options('drbd')), resource: MIRROR }),
     configured(configuration),
@@ -100,12 +103,23 @@ function verification(ctx: HostContext): readonly Resource[] {
   ];
 }
 
-function mounted(ctx: ClusterContext) {
-  return mirroredGroup({
+function mounted(ctx: ClusterContext): MemberGroup {
+  const hosts = ctx.members('drbd').map(({ name }) => name);
+  const group = mirroredGroup({
     id: 'drbd',
-    hosts: ctx.members('drbd').map(({ name }) => name),
+    hosts,
     resource: MIRROR_FILES,
     answers: sh`mountpoint -q ${MIRROR_DIRECTORY}`,
     startTimeout: MOUNTED_WITHIN,
   });
+  return {
+    ...group,
+    madeFor: {
+      read: { text: `[ ! -L ${MIRROR_DISK} ] || sed -n 's/^  on \\(.*\\) {$/\\1/p' ${RESOURCE_FILE}` },
+      objection: (pair) => ({
+        reason: `the mirror is between ${listed(pair)}, and the spec gives it to ${listed(hosts)}`,
+        hint: `Nothing was changed. Write services: { drbd: { hosts: [${pair.join(', ')}] } }. A new server takes the place of one of them under its name: \`hastack host replace\`.`,
+      }),
+    },
+  };
 }

@@ -2,6 +2,7 @@
 // no requests, Ceph waits until all data has its copies and copies nothing elsewhere meanwhile. Marks on the host let the
 // next run, `apply` too, put right what one that was cut off had begun.
 import { lastWords } from '../../engine/apply-batch.ts';
+import { memberGroups } from '../../engine/desired.ts';
 import type { DesiredState } from '../../engine/desired.ts';
 import { clearMark, markName, parseMarks, readMarks, setMark } from '../../engine/marks.ts';
 import { HastackError } from '../../model/error.ts';
@@ -47,10 +48,10 @@ export async function rejoinGroups(work: GroupWork, host: string): Promise<void>
   await Promise.all(groupsOf(work.desired, host).map(rejoining));
 }
 
-function groupsOf({ components }: DesiredState, host: string): readonly MemberGroup[] {
-  return components
-    .flatMap(({ steps }) => steps.flatMap((step) => (step.on === 'members' ? [step.group] : [])))
-    .filter((group) => group.drain !== undefined && group.hosts.length > 1 && group.hosts.includes(host));
+function groupsOf(desired: DesiredState, host: string): readonly MemberGroup[] {
+  return memberGroups(desired).filter(
+    (group) => group.drain !== undefined && group.hosts.length > 1 && group.hosts.includes(host),
+  );
 }
 
 async function runSteps(work: GroupWork, steps: readonly MemberStep[]): Promise<void> {

@@ -16,12 +16,19 @@ export default specRule({
   check: (input) => {
     const { cluster } = input;
     const pair = serviceHosts(cluster, 'drbd');
-    if (pair.length === 0) return [];
+    if (pair.length === 0 || namesNoHost(input)) return [];
     return pair.length === 2
       ? [...twoDatabases(cluster), ...galeraApart(cluster, pair), ...elsewhere(input, pair)]
       : [noPair(input, pair)];
   },
 });
+
+/** `spec.unknown-reference` says so; all else would follow from it. */
+function namesNoHost({ spec, cluster }: RuleInput): boolean {
+  const drbd = own(spec.services, 'drbd');
+  const named: unknown = typeof drbd === 'object' ? drbd['hosts'] : undefined;
+  return Array.isArray(named) && named.some((name) => !cluster.hosts.some((host) => host.name === name));
+}
 
 function noPair({ spec }: RuleInput, hosts: readonly string[]): Hit {
   return {
