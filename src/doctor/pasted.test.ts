@@ -36,6 +36,12 @@ it('a question with a part of a log in it', () => {
   expect(doctorText(report, { color: false, verbose: false })).not.toContain('time unknown');
 });
 
+it('a line whose apostrophe a web page has made curly', () => {
+  const line = `[error] <0.1.0> {inconsistent_cluster,"Node rabbit@a thinks it’s clustered with node rabbit@b, but rabbit@b disagrees"}`;
+  const report = reportOf('/home/me/rabbit@a.log', `2026-11-20 10:00:00.000000+00:00 ${line}\n`);
+  expect(report.findings.map(({ rule }) => rule)).toEqual(['rabbitmq.forgotten-member']);
+});
+
 it.each([
   ['a file of a program', '/srv/dump/ctl1/etc/logcheck/ignore.d.server/mariadb'],
   ['a source', '/home/me/check.py'],

@@ -22,6 +22,12 @@ describe('loadSpec', () => {
     expect(loaded.file).toBe(file);
   });
 
+  it('takes a carriage return alone for the end of a line', async () => {
+    const file = join(folder, 'cluster.yaml');
+    await writeFile(file, initText('three-controllers', {}).replaceAll('\n', '\r'));
+    expect((await loadSpec(file)).cluster?.hosts).toHaveLength(3);
+  });
+
   it('reads what Notepad and PowerShell call Unicode', async () => {
     const file = join(folder, 'utf16.yaml');
     const little = Buffer.from(`\uFEFF${initText('three-controllers', {}).replaceAll('\n', '\r\n')}`, 'utf16le');

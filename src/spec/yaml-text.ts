@@ -19,7 +19,9 @@ export interface YamlText {
 
 const LARGEST = 4 * 1024 * 1024;
 
-export function readYamlText(text: string, file: string): YamlText {
+export function readYamlText(written: string, file: string): YamlText {
+  // A carriage return alone ends a line too (YAML 5.4), which the parser does not know.
+  const text = written.replaceAll(/\r(?!\r*\n)/g, '\n');
   const lines = new LineCounter();
   const parsed = readYaml(text, lines);
   if ('problem' in parsed) {

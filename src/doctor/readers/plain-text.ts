@@ -1,5 +1,5 @@
 // The text of a log without what its way to us added: line ends of Windows, colours of a terminal, a byte-order mark,
-// no-break spaces of web pages, and the zeros that a power cut leaves where a file was written last.
+// no-break spaces and curly apostrophes of web pages, and the zeros that a power cut leaves where a file was written last.
 // Lines stay where they are. Pure.
 
 /** ECMA-48 control sequences; rsyslog writes the escape character as #033. */
@@ -10,5 +10,7 @@ export function plainText(block: string): string {
   if (text.includes('\u001B') || text.includes('#033')) text = text.replaceAll(COLOURS, '');
   if (text.includes('\0')) text = text.replaceAll('\0', '');
   if (text.includes('\u00A0')) text = text.replaceAll('\u00A0', ' ');
+  // Within words only: curly quotes around a value are what some programs complain of.
+  if (text.includes('’')) text = text.replaceAll(/(?<=[a-z])’(?=[a-z])/g, "'");
   return text.includes('\r') ? text.replaceAll(/\r+\n/g, '\n') : text;
 }
