@@ -80,10 +80,14 @@ export async function attemptDrill(asked: AttemptContext): Promise<AttemptResult
   }
 }
 
-/** A twin with a kernel of its own starts a whole cloud on one processor, in 5.5 minutes: the tolerance holds for that too. */
+/**
+ * A twin with a kernel of its own starts a whole cloud on one processor, in 5.5 minutes: the tolerance holds for that too. And the
+ * fault is held for as long as the limits allow with it.
+ */
 function onItsHosts({ run, drill }: AttemptContext): Drill {
   if (!run.lab || run.ownKernels !== true || !('nova' in run.cluster.services)) return drill;
-  return { ...drill, healWithinSeconds: drill.healWithinSeconds * run.tolerance };
+  const [hold, heal] = [drill.holdAtMostSeconds * run.tolerance, drill.healWithinSeconds * run.tolerance];
+  return { ...drill, holdAtMostSeconds: hold, healWithinSeconds: heal };
 }
 
 /** What the spec alone forbids. */

@@ -78,17 +78,25 @@ function phases(
 ): Phases {
   const options = { periodMs, originMs: context.originMs };
   const all = log.samples.filter((sample) => sample.at >= context.fromMs);
+  const border = endOfFault(all, context.healMs);
   return {
     all,
     fault: analyse(
-      all.filter((sample) => sample.at < context.healMs),
+      all.filter((sample) => sample.at < border),
       options,
     ),
     afterHeal: analyse(
-      all.filter((sample) => sample.at >= context.healMs),
+      all.filter((sample) => sample.at >= border),
       options,
     ),
   };
+}
+
+/** An outage that lasts beyond the heal is one outage of the fault: in two parts, each might keep a limit that it misses. */
+function endOfFault(samples: readonly Sample[], healMs: number): number {
+  const inOrder = samples.toSorted((a, b) => a.at - b.at);
+  if (inOrder.findLast(({ at }) => at < healMs)?.ok !== false) return healMs;
+  return inOrder.find(({ at, ok }) => ok && at >= healMs)?.at ?? Number.POSITIVE_INFINITY;
 }
 
 function writeFigures(probe: ProbeName, log: ProbeLog, lostRows: number) {

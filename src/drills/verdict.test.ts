@@ -56,6 +56,12 @@ describe('judge', () => {
       'inconclusive',
       /missed 400 ms/,
     ],
+    [
+      'the return costs more than the fault',
+      { probes: [probe({ afterHeal: { ...returned, failed: 70, measuredSeconds: 1.4 } })] },
+      'pass',
+      /away for 1.4 s, after the heal/,
+    ],
     ['healthy, and requests still fail', { backAtEnd: false }, 'fail', /requests still fail/],
     [
       'a failure while the part returns, none allowed',

@@ -138,6 +138,10 @@ function summary(probes: readonly ProbeResult[]): string {
   const worst = probes.toSorted((a, b) => judgedSeconds(b) - judgedSeconds(a))[0];
   if (worst === undefined) return 'nothing was probed';
   const rows = probes.some((probe) => probe.acknowledgedWrites !== undefined) ? ', no acknowledged write lost' : '';
+  const onReturn = probes.map(({ afterHeal, name }) => ({ name, seconds: judgedSeconds({ ...afterHeal, name }) }));
+  const [later] = onReturn.toSorted((a, b) => b.seconds - a.seconds);
+  if (later !== undefined && later.seconds > Math.max(1, judgedSeconds(worst)))
+    return `at worst ${later.name} was away for ${text(later.seconds)}, after the heal${rows}`;
   return judgedSeconds(worst) === 0
     ? `nobody noticed${rows}`
     : `at worst ${worst.name} was away for ${text(judgedSeconds(worst))}${rows}`;

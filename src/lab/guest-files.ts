@@ -98,10 +98,11 @@ from_drive() {
   done
   return 1
 }
+# With patience: a busy Nova still works on a request that was given up, and would never get to one that is waited for.
 from_http() {
   url=http://169.254.169.254/openstack/latest
-  wget -q -T 5 -O "$into/meta_data.json" "$url/meta_data.json" || return 1
-  wget -q -T 5 -O "$into/user_data" "$url/user_data" 2>/dev/null || rm -f "$into/user_data"
+  wget -q -T 30 -O "$into/meta_data.json" "$url/meta_data.json" || return 1
+  wget -q -T 30 -O "$into/user_data" "$url/user_data" 2>/dev/null || rm -f "$into/user_data"
 }
 if from_drive; then
   source='config drive'

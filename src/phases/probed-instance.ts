@@ -10,7 +10,7 @@ import type { Bench } from '../operations/verify/bench.ts';
 import { takeSteps } from '../operations/verify/engine.ts';
 import { VERIFY_STEPS } from '../operations/verify/steps.ts';
 import { COMPUTE_VERSION } from '../operations/verify/steps/instances.ts';
-import { moveLive } from '../operations/verify/steps/migration.ts';
+import { awaitMoved, moveLive } from '../operations/verify/steps/migration.ts';
 import { neighboursStep } from '../operations/verify/steps/neighbours.ts';
 import { commandAt, instance, onInstance, outsideStep } from '../operations/verify/steps/reach.ts';
 import { attachStep, volumeStep } from '../operations/verify/steps/volume.ts';
@@ -96,6 +96,7 @@ async function moveTo({ engine }: Run, bench: Bench, to: string): Promise<void> 
     if ((await hostOf(bench, other.id, signal)) === to)
       bench.made.instances = [first, { ...other, host: await moveLive(bench, { id: other.id, from: to }, signal) }];
     await moveLive(bench, { id: first.id, from: await hostOf(bench, first.id, signal), to }, signal);
+    await awaitMoved(bench, first.id, signal);
   } catch (cause) {
     throw new HastackError({
       code: 'refused',

@@ -76,13 +76,28 @@ export async function moveLive(bench: Bench, { id, from, to }: Moving, signal: A
   return server['OS-EXT-SRV-ATTR:host'] ?? 'an unknown host';
 }
 
+/** An instance is active on its new host while the old one still has its port. */
+export async function awaitMoved(bench: Bench, id: string, signal: AbortSignal): Promise<void> {
+  await awaitState(bench, {
+    what: 'the old host to let go of the instance',
+    seconds: 120,
+    signal,
+    look: async () => lastMigration(bench, id),
+    until: (last) => last?.status === 'completed' || `its migration is ${last?.status ?? 'not listed'}`,
+  });
+}
+
+async function lastMigration(bench: Bench, id: string) {
+  const { migrations } = await need(bench, 'admin').request<{
+    readonly migrations: readonly { readonly status: string; readonly dest_compute: string | null }[];
+  }>('compute', { path: `/os-migrations?instance_uuid=${id}`, version: COMPUTE_VERSION, deadlineMs: 10_000 });
+  return migrations[0];
+}
+
 /** Nova says it in a list of its own; the instance itself only goes back to ACTIVE. */
 async function migrationStatus(bench: Bench, id: string): Promise<string> {
   try {
-    const { migrations } = await need(bench, 'admin').request<{
-      readonly migrations: readonly { readonly status: string; readonly dest_compute: string | null }[];
-    }>('compute', { path: `/os-migrations?instance_uuid=${id}`, version: COMPUTE_VERSION, deadlineMs: 10_000 });
-    const [last] = migrations;
+    const last = await lastMigration(bench, id);
     return last === undefined ? '; nova has no migration of it' : `; nova says: ${last.status} to ${last.dest_compute}`;
   } catch {
     return '';
