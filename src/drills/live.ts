@@ -110,7 +110,7 @@ async function failAndHold({ run, drill, fault, probing, mark, quiet, context, h
     return { backBeforeHeal, objection, partBack: await fault.restored(signal) };
   } catch (error) {
     run.emit({ event: 'warning', message: `${drill.name}: stopped in the middle, healing ${fault.target}` });
-    await heal(fault);
+    await heal(fault, AbortSignal.abort());
     throw error;
   }
 }
@@ -118,7 +118,7 @@ async function failAndHold({ run, drill, fault, probing, mark, quiet, context, h
 async function healAndWait({ run, drill, fault, mark }: Acting) {
   const { clock, signal } = run;
   const began = clock.monotonic();
-  await heal(fault);
+  await heal(fault, signal);
   mark('healed', `${fault.target} is being brought back`);
   const healedMs = clock.monotonic();
   let health: HealthState = { healthy: false, problems: [] };
@@ -133,9 +133,9 @@ async function healAndWait({ run, drill, fault, mark }: Acting) {
   return { health, healedMs, healSeconds: healthy ? Math.round(clock.monotonic() - began) / 1000 : null };
 }
 
-async function heal(fault: Fault): Promise<void> {
+async function heal(fault: Fault, hurry: AbortSignal | undefined): Promise<void> {
   try {
-    await fault.heal(AbortSignal.timeout((fault.healSeconds ?? HEAL_SECONDS) * 1000));
+    await fault.heal(AbortSignal.timeout((fault.healSeconds ?? HEAL_SECONDS) * 1000), hurry);
   } catch (cause) {
     throw new HastackError({
       code: 'apply-failed',

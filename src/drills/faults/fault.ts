@@ -14,7 +14,8 @@ export interface Fault {
   readonly hosts?: readonly string[];
   readonly guard: (seconds: number, signal?: AbortSignal) => Promise<void>;
   readonly inject: (signal?: AbortSignal) => Promise<void>;
-  readonly heal: (signal?: AbortSignal) => Promise<void>;
+  /** `hurry`: the drill was interrupted, so pauses that belong to it are left out. */
+  readonly heal: (signal?: AbortSignal, hurry?: AbortSignal) => Promise<void>;
   /** Longest that healing may take, seconds; 240 unless given. */
   readonly healSeconds?: number;
   /** Is the part back by itself? Asked before healing. */

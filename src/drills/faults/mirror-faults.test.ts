@@ -161,6 +161,14 @@ describe('power of a pair', () => {
     expect(seen.slice(3)).toEqual(back);
   });
 
+  it('brings both back at once when the drill was interrupted', async () => {
+    const seen: string[] = [];
+    const at = { ...place(seen), hosts: pair() };
+    const fault = staggeredReturn(at, { newer: 'srv1', older: 'srv2', first: 'older', gapSeconds: 300 });
+    await fault.heal(undefined, AbortSignal.abort());
+    expect(seen).toEqual(['on srv2 0', 'on srv1 0']);
+  });
+
   it.each([
     ['cs:WFConnection ro:Primary/Unknown ds:UpToDate/Outdated', 3],
     ['cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown', 1],

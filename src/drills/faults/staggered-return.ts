@@ -44,10 +44,10 @@ export function staggeredReturn(place: PowerCutPlace, { newer, older, first, gap
       await mustRun(hosts, newer, { ...WRITES_ALONE, signal });
       await Promise.all(both.map((host) => actions.powerOff(host, signal)));
     },
-    heal: async (signal) => {
+    heal: async (signal, hurry) => {
       for (const [index, host] of both.entries()) {
         // oxlint-disable-next-line no-await-in-loop
-        if (index > 0) await clock.sleep(gapSeconds * 1000, signal);
+        if (index > 0) await clock.sleep(gapSeconds * 1000, hurry).catch(() => undefined);
         // oxlint-disable-next-line no-await-in-loop
         await actions.powerOn(host, signal);
         // oxlint-disable-next-line no-await-in-loop
