@@ -59,6 +59,7 @@ const GOLDEN = [
   ['keystone-stop', 'unit-stopped', 'keystone', 'ctl2', READS],
   ['memcached-frozen', 'unit-frozen', 'memcached', 'ctl2', `${READS} dashboard-session`],
   ['memcached-killed', 'process-killed', 'memcached', 'ctl2', `${READS} dashboard-session`],
+  ['memory-short', 'memory-exhausted', 'galera', 'ctl3', ALL],
   ['mirror-both-off', 'power-cut', undefined, 'ctl3', OUTAGE],
   ['mirror-disk-lost', 'disk-failed', 'drbd', 'ctl3', ALL],
   ['mirror-link-cut', 'partition', undefined, 'ctl3', ALL],

@@ -50,6 +50,7 @@ export const KO_DRILLS: Readonly<Record<string, string>> = {
   'boots-controller-off': '제어 서버가 꺼진 동안 만든 인스턴스',
   'certificate-expired': '공유 주소를 가진 서버의 인증서 만료',
   'clock-jump': '제어 서버의 시계가 10분 빠름',
+  'memory-short': '쓰기를 맡은 서버의 메모리 부족',
   'compute-cut-off': '연결이 끊긴 채 살아 있는 컴퓨트 서버',
   'cluster-split': '클러스터 네트워크가 둘로 갈라짐',
   'compute-and-board-lost': '컴퓨트 서버와 관리 보드를 함께 잃음',

@@ -32,6 +32,7 @@ import keystoneKilled from './keystone-killed.ts';
 import keystoneStop from './keystone-stop.ts';
 import memcachedFrozen from './memcached-frozen.ts';
 import memcachedKilled from './memcached-killed.ts';
+import memoryShort from './memory-short.ts';
 import mirrorBothOff from './mirror-both-off.ts';
 import mirrorDiskLost from './mirror-disk-lost.ts';
 import mirrorLinkCut from './mirror-link-cut.ts';
@@ -96,6 +97,7 @@ export const DRILLS = [
   keystoneStop,
   memcachedFrozen,
   memcachedKilled,
+  memoryShort,
   mirrorBothOff,
   mirrorDiskLost,
   mirrorLinkCut,
@@ -161,6 +163,7 @@ export type DrillId =
   | 'keystone-stop'
   | 'memcached-frozen'
   | 'memcached-killed'
+  | 'memory-short'
   | 'mirror-both-off'
   | 'mirror-disk-lost'
   | 'mirror-link-cut'

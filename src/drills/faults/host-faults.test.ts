@@ -16,6 +16,7 @@ import { cutAllPower } from './power-cut.ts';
 import { rebootInTurn } from './rolling-reboot.ts';
 import { together } from './together.ts';
 import { setClockAhead } from './clock-jump.ts';
+import { takeMemory } from './memory-short.ts';
 import { claimVip } from './vip-claimed.ts';
 import { deleteVip } from './vip-deleted.ts';
 
@@ -88,6 +89,19 @@ date() {
 
   it('is refused where the clock is that of another machine', async () => {
     await expect(setClockAhead(place(true), 600).guard(60)).rejects.toThrow(/clock of its machine/);
+  });
+});
+
+describe('takeMemory', () => {
+  const guard = async (stubs: string) => takeMemory({ hosts: shellHosts(stubs, calls), host: 'ctl1' }).guard(60);
+
+  it('is refused where the memory is that of another machine', async () => {
+    await expect(guard('systemd-detect-virt() { :; }\n')).rejects.toThrow(/memory of its machine/);
+  });
+
+  it('is refused where there is too much of it', async () => {
+    const large = 'systemd-detect-virt() { false; }\nawk() { echo 536870912 400000000; }\n';
+    await expect(guard(large)).rejects.toThrow(/more than 64 GiB are free/);
   });
 });
 
