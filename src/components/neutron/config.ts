@@ -1,7 +1,7 @@
 // neutron.conf and ml2_conf.ini of the hosts that serve the API, and how the API runs under uWSGI.
 // Manual: https://docs.openstack.org/neutron/2025.1/configuration/, /admin/ovn/, /admin/deploy-ovs.html
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
-import type { Network } from '../../model/cluster.ts';
+import type { Cluster, Network } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
@@ -43,6 +43,8 @@ export function neutronConf(ctx: HostContext): ConfigTree {
       auth_strategy: 'keystone',
       transport_url: transportUrl(ctx, NAME),
       rpc_response_timeout: RPC_TIMEOUT,
+      // uWSGI makes them. Told another number, Neutron never trusts its ring of workers, or says that it is broken.
+      api_workers: apiProcesses(ctx.cluster),
       rpc_workers: workers,
       // Nova waits for these before it starts an instance.
       notify_nova_on_port_status_changes: true,
@@ -146,8 +148,7 @@ export function neutronUwsgi(ctx: HostContext): ConfigTree {
     port: PORT,
     wsgiFile: '/usr/bin/neutron-api',
     modules: ['neutron.cmd.server', 'neutron.plugins.ml2.plugin'],
-    // One works on a request, which may take seconds; another one answers that it is alive.
-    processes: Math.max(2, workersOf(ctx.cluster, NAME)),
+    processes: apiProcesses(ctx.cluster),
     threads: 1,
     directory: '/var/lib/neutron',
     log: '/var/log/neutron/neutron-api.log',
@@ -188,4 +189,9 @@ export function daemonUnit(name: string, description: string): ConfigTree {
     },
     Install: { WantedBy: 'multi-user.target' },
   };
+}
+
+/** One works on a request, which may take seconds; another one answers that it is alive. */
+function apiProcesses(cluster: Cluster): number {
+  return Math.max(2, workersOf(cluster, NAME));
 }

@@ -58,7 +58,8 @@ export function serverChecks({ check, timeouts }: Endpoint): Line {
   const every = check.kind === 'http' ? check.every : undefined;
   return [
     ...(timeouts?.check === undefined ? [] : ['fastinter', `${BUSY.fastinter}ms`]),
-    ...(every === undefined ? [] : ['inter', `${every}s`]),
+    // Also while it is down: a host that is too busy to answer would get a costly check every second, and stay so.
+    ...(every === undefined ? [] : ['inter', `${every}s`, 'downinter', `${every}s`]),
   ];
 }
 

@@ -14,8 +14,8 @@ export interface WorkerGroupOptions {
   readonly unit: string;
 }
 
-/** Seconds until a worker listens. Where a whole cloud starts on few processors, one needed 97 s to load its modules. */
-const START_TIMEOUT = 180;
+/** Seconds until a worker listens. Where a whole cloud starts on few processors, one needed 155 s to load its modules. */
+const START_TIMEOUT = 300;
 
 export function workerGroup(ctx: ClusterContext, options: WorkerGroupOptions): MemberGroup {
   const { id, unit } = options;
