@@ -52,6 +52,18 @@ export const LAYOUTS = [
     drills: ['compute-lost', 'vip-holder-off'],
   },
   {
+    name: 'two-node-drbd',
+    title: 'Two servers with mirrored disks, each of which does everything, and a witness',
+    spec: 'examples/two-node-drbd.yaml',
+    drills: ['mirror-share-moved', 'server-lost'],
+  },
+  {
+    name: 'own-kernels',
+    title: 'Volumes of LVM over iSCSI, images on NFS, routers on the compute hosts with Open vSwitch in the kernel',
+    spec: 'campaigns/own-kernels.yaml',
+    drills: ['galera-writer-killed'],
+  },
+  {
     name: 'three-servers',
     title: 'Three servers, each of which does everything',
     init: ['--servers', '3', '--yes'],

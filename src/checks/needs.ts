@@ -1,5 +1,6 @@
 // What a host needs for the components that will run on it, from the options they are configured with. Pure.
 // The fixed parts are estimates with room to spare right after a deployment and rounded up.
+import { serviceHosts } from '../model/cluster.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 
 /** MiB. Debian itself with ssh, chrony and the journal. */
@@ -20,10 +21,7 @@ const UNITS: Readonly<Record<string, number>> = { '': 1 / 1024 / 1024, K: 1 / 10
 
 /** MiB. */
 export function spaceNeeds(cluster: Cluster, host: Host): { readonly memoryMiB: number; readonly diskMiB: number } {
-  const here = Object.keys(cluster.services).filter((name) => {
-    const listed = cluster.services[name]?.['hosts'];
-    return Array.isArray(listed) && listed.includes(host.name);
-  });
+  const here = Object.keys(cluster.services).filter((name) => serviceHosts(cluster, name).includes(host.name));
   const sum = (what: 'memory' | 'disk'): number =>
     here.reduce<number>((total, name) => total + (SERVICES[name]?.[what] ?? 0), SYSTEM[what]);
   const has = (name: string): boolean => here.includes(name);

@@ -3,24 +3,27 @@
 // Manual: https://docs.openstack.org/cinder/2025.1/configuration/block-storage/drivers/nfs-volume-driver.html
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
-import { hostsWithRole } from '../model/cluster.ts';
+import { hostsWithRole, serviceHosts } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import type { Resource } from '../model/resource.ts';
 import { managedHeader } from '../formats/managed-header.ts';
 import { file } from '../resources/file.ts';
 import { SHARES_FILE } from './cinder/config.ts';
-import { cinderHosts } from './cinder/hosts.ts';
-import { volumeStore } from './oslo/volume-store.ts';
+import { volumeStore } from '../model/volume-store.ts';
 
 export default component({
   id: 'cinder-nfs',
   title: 'Cinder volumes on NFS',
   service: 'cinder',
   roles: [],
-  placedOn: (cluster) => [...cinderHosts(cluster), ...hostsWithRole(cluster, 'compute').map(({ name }) => name)],
+  placedOn: (cluster) => [
+    ...serviceHosts(cluster, 'cinder'),
+    ...hostsWithRole(cluster, 'compute').map(({ name }) => name),
+  ],
   after: ['certificates', 'firewall', 'mirror-share'],
   when: (cluster) => volumeStore(cluster) === 'nfs',
   packages: ['nfs-common'],
+  ownKernel: true,
   steps: [{ on: 'each', resources: shares }],
   // One server that fails: simulate/rules says so as `volume-store`.
   failure: () => [],
@@ -28,7 +31,7 @@ export default component({
 
 function shares(ctx: HostContext): readonly Resource[] {
   // Compute hosts need the client only.
-  if (!cinderHosts(ctx.cluster).includes(ctx.host.name)) return [];
+  if (!serviceHosts(ctx.cluster, 'cinder').includes(ctx.host.name)) return [];
   const server = ctx.options('cinder')['server'];
   if (typeof server !== 'string') {
     throw new HastackError({

@@ -4,8 +4,7 @@
 // Manual: nfs(5), systemd.mount(5)
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
-import { hostsWithRole } from '../model/cluster.ts';
-import type { Cluster } from '../model/cluster.ts';
+import { serviceHosts } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
@@ -19,20 +18,16 @@ export default component({
   title: 'Glance images on NFS',
   service: 'glance',
   roles: [],
-  placedOn: glanceHosts,
+  placedOn: (cluster) => serviceHosts(cluster, 'glance'),
   after: ['certificates', 'firewall'],
   when: (cluster) => cluster.services['glance']?.['store'] === 'nfs',
   packages: ['nfs-common'],
+  ownKernel: true,
   steps: [{ on: 'each', resources: mount }],
   health: () => [{ name: 'images are mounted', script: `findmnt -n -o SOURCE,FSTYPE ${MOUNT_POINT}` }],
   // One server that fails: simulate/rules says so as `image-store`.
   failure: () => [],
 });
-
-function glanceHosts(cluster: Cluster): readonly string[] {
-  const listed = cluster.services['glance']?.['hosts'];
-  return Array.isArray(listed) ? listed.map(String) : hostsWithRole(cluster, 'control').map(({ name }) => name);
-}
 
 function mount(ctx: HostContext): readonly Resource[] {
   const { server } = ctx.options('glance');

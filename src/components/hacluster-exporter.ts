@@ -1,6 +1,6 @@
 // What Pacemaker and Corosync say of the cluster, for Prometheus.
 // Manual: https://github.com/ClusterLabs/ha_cluster_exporter/blob/main/doc/metrics.md
-import { isMeasured } from '../model/cluster.ts';
+import { isMeasured, serviceHosts } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
@@ -15,7 +15,7 @@ export default component({
   title: 'Measurements of Pacemaker',
   service: 'exporters',
   roles: [],
-  placedOn: ({ services }) => (services['pacemaker']?.['hosts'] ?? []) as readonly string[],
+  placedOn: (cluster) => serviceHosts(cluster, 'pacemaker'),
   after: ['exporters', 'pacemaker'],
   startedBy: 'host',
   when: (cluster) => isMeasured(cluster) && 'pacemaker' in cluster.services && 'keepalived' in cluster.services,

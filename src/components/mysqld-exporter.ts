@@ -1,7 +1,7 @@
 // What MariaDB and Galera say of themselves, for Prometheus. The exporter logs in as its system user over the socket: there
 // is no password, and the account may read nothing but the state of the server.
 // Manual: prometheus-mysqld-exporter(1), MariaDB "Authentication Plugin - Unix Socket"
-import { isMeasured } from '../model/cluster.ts';
+import { isMeasured, serviceHosts } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
@@ -20,7 +20,7 @@ export default component({
   title: 'Measurements of MariaDB',
   service: 'exporters',
   roles: [],
-  placedOn: ({ services }) => (services['galera']?.['hosts'] ?? []) as readonly string[],
+  placedOn: (cluster) => serviceHosts(cluster, 'galera'),
   after: ['exporters', 'galera'],
   startedBy: 'host',
   when: (cluster) => isMeasured(cluster) && 'galera' in cluster.services,

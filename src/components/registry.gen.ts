@@ -23,6 +23,7 @@ import horizon from './horizon/component.ts';
 import hostWatchdog from './host-watchdog.ts';
 import instanceHa from './instance-ha/component.ts';
 import instanceHaGate from './instance-ha-gate.ts';
+import iscsiInitiator from './iscsi-initiator.ts';
 import keepalived from './keepalived/component.ts';
 import keystone from './keystone/component.ts';
 import mariadb from './mariadb/component.ts';
@@ -76,6 +77,7 @@ export const COMPONENTS = [
   hostWatchdog,
   instanceHa,
   instanceHaGate,
+  iscsiInitiator,
   keepalived,
   keystone,
   mariadb,
@@ -130,6 +132,7 @@ export type ComponentId =
   | 'host-watchdog'
   | 'instance-ha'
   | 'instance-ha-gate'
+  | 'iscsi-initiator'
   | 'keepalived'
   | 'keystone'
   | 'mariadb'

@@ -39,11 +39,13 @@ export async function labKey(lab: Lab): Promise<string> {
   return readFile(`${identity}.pub`, 'utf8');
 }
 
-interface TwinParts {
+export interface TwinParts {
   readonly image: GoldenImage;
   readonly authorizedKey: string;
   readonly heldUnits: readonly string[];
   readonly diskGiB: number;
+  /** Besides those that every twin has. */
+  readonly files: readonly TwinFile[];
   /** For twins with a kernel of their own. */
   readonly kernel?: string;
 }
@@ -95,7 +97,8 @@ export async function writeKnownHosts(lab: Lab): Promise<void> {
   await writeWhole(lab.paths.knownHosts, knownHosts(lab.cluster, keys), 0o644);
 }
 
-async function makeFiles(lab: Lab, twin: Twin, { authorizedKey, heldUnits }: TwinParts): Promise<string> {
+async function makeFiles(lab: Lab, twin: Twin, parts: TwinParts): Promise<string> {
+  const { authorizedKey, heldUnits } = parts;
   const keyFile = join(twin.paths.root, 'host-key');
   await generateKey(keyFile, twin.host.name);
   const hostKey = { secret: await readFile(keyFile, 'utf8'), public: await readFile(`${keyFile}.pub`, 'utf8') };
@@ -106,7 +109,7 @@ async function makeFiles(lab: Lab, twin: Twin, { authorizedKey, heldUnits }: Twi
     identity: { machineId, hostKey, authorizedKey },
     heldUnits,
   });
-  for (const file of files) await writeTwinFile(twin.paths.files, file);
+  for (const file of [...files, ...parts.files]) await writeTwinFile(twin.paths.files, file);
   await chmod(join(twin.paths.files, 'root'), 0o700);
   await chmod(join(twin.paths.files, 'root/.ssh'), 0o700);
   return hostKey.public;

@@ -56,9 +56,12 @@ export function topologyOf(cluster: Cluster): Topology {
 
 /** The operator's address on a network of the lab. */
 export function vantageAddress(cluster: Cluster, networkName: string): string {
-  const network = cluster.networks.find((each) => each.name === networkName);
-  if (network === undefined) throw unknownNetwork(cluster, networkName);
-  return highestFree(cluster, network).address;
+  return highestFree(cluster, networkNamed(cluster, networkName)).address;
+}
+
+/** For a twin that the spec does not have: the next free one below the operator's. */
+export function standInAddress(cluster: Cluster, networkName: string): string {
+  return highestFree(cluster, networkNamed(cluster, networkName), [vantageAddress(cluster, networkName)]).address;
 }
 
 export function nicOf(topology: Topology, host: string, network: string): Nic {
@@ -75,6 +78,12 @@ export function nicOf(topology: Topology, host: string, network: string): Nic {
     }`,
     host,
   });
+}
+
+function networkNamed(cluster: Cluster, name: string): Network {
+  const network = cluster.networks.find((each) => each.name === name);
+  if (network === undefined) throw unknownNetwork(cluster, name);
+  return network;
 }
 
 function segmentsOf(cluster: Cluster): readonly (readonly string[])[] {
@@ -158,7 +167,7 @@ function checkInterfaceName(host: Host, name: string): void {
   });
 }
 
-function highestFree(cluster: Cluster, network: Network): Vantage {
+function highestFree(cluster: Cluster, network: Network, but: readonly string[] = []): Vantage {
   const [base, prefix] = ipaddr.parseCIDR(network.cidr);
   const bytes = base.toByteArray();
   const bits = BigInt(bytes.length * 8);
@@ -166,7 +175,7 @@ function highestFree(cluster: Cluster, network: Network): Vantage {
   const start = (toNumber(bytes) / size) * size;
   // The last address of an IPv4 network is the broadcast address.
   const last = start + size - (base.kind() === 'ipv4' && size > 2n ? 2n : 1n);
-  const taken = takenAddresses(cluster);
+  const taken = new Set([...takenAddresses(cluster), ...but]);
   const limit = last - 4096n > start ? last - 4096n : start;
   for (let candidate = last; candidate > limit; candidate -= 1n) {
     const address = fromNumber(candidate, bytes.length);

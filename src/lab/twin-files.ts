@@ -33,6 +33,8 @@ export function twinFiles(
     text('/etc/ssh/ssh_host_ed25519_key.pub', identity.hostKey.public),
     text('/etc/ssh/sshd_config.d/10-lab.conf', sshdConfig(cluster)),
     text('/root/.ssh/authorized_keys', identity.authorizedKey, 0o600),
+    // The image has one name for all.
+    text('/etc/iscsi/initiatorname.iscsi', `InitiatorName=iqn.1993-08.org.debian:01:${identity.machineId}\n`, 0o600),
     ...heldUnits.flatMap((unit) => [
       text(holdPath(unit), `${HOLD_LINES.join('\n')}\n`),
       text(`${HELD_DIRECTORY}/${fullUnitName(unit)}`, ''),

@@ -6,7 +6,7 @@ import type { Cluster } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import { consoleRun, waitForBoot } from './console.ts';
 import { type Lab, type LabOptions, type LabSettings, openLab, twinOf, withSettings, writeWhole } from './context.ts';
-import { type GoldenRequest, checkOverlay, goldenImage } from './golden.ts';
+import { type GoldenImage, type GoldenRequest, checkOverlay, goldenImage } from './golden.ts';
 import { withLock } from './lock.ts';
 import { makeBmcSecrets } from './bmc.ts';
 import { applyFaults } from './faults.ts';
@@ -17,11 +17,13 @@ import { checkTunnels } from './kernel-twin.ts';
 import { startPackageCache } from './package-cache.ts';
 import { withTwinLock } from './power.ts';
 import { createNamespace } from './namespace.ts';
+import { NFS_FILES, NFS_PACKAGES, nfsServer } from './nfs-server.ts';
 import { switchAutogroupOff } from './processors.ts';
 import { checkPrerequisites } from './prerequisites.ts';
-import { labKey, prepareTwin, writeKnownHosts } from './prepare.ts';
+import { type TwinParts, labKey, prepareTwin, writeKnownHosts } from './prepare.ts';
 import { ensureSupervisor, stopSupervisor } from './supervisor.ts';
 import { initOf, plugIn, startTwin } from './twin.ts';
+import { volumeGroupFiles } from './volume-group.ts';
 import { removeTwin } from './wipe.ts';
 
 export interface LabUpOptions extends LabOptions, Partial<GoldenRequest> {
@@ -70,16 +72,16 @@ async function up(opened: Lab, options: LabUpOptions): Promise<Lab> {
   // From inside the lab there is no way to the packages it is made of.
   if ('glance' in settings.cluster.services) await guestImage(lab, options.proxy);
   const { ownKernel = [] } = options;
-  if (ownKernel.length > 0) checkTunnels();
-  const kernel = ownKernel.length === 0 ? undefined : await twinKernel(lab, options.proxy);
-  if (ownKernel.length > 0) await rootDisk(lab, image.layers);
-  await removeTwins(opened, options.cluster);
-  const authorizedKey = await labKey(lab);
+  const kernel = ownKernel.length === 0 ? {} : await kernelFor(lab, image, options.proxy);
+  const standIn = await standInParts(lab, options);
+  await removeTwins(opened, settings.cluster);
+  const common = { authorizedKey: await labKey(lab), diskGiB: settings.diskGiB };
   const heldUnits = options.bare === true ? [] : (options.heldUnits ?? []);
-  const parts = { image, authorizedKey, heldUnits, diskGiB: settings.diskGiB };
-  await eachTwin(lab, async (host) =>
-    prepareTwin(lab, host, { ...parts, ...(kernel !== undefined && ownKernel.includes(host) ? { kernel } : {}) }),
-  );
+  await eachTwin(lab, async (host) => {
+    const files = volumeGroupFiles(lab.cluster, twinOf(lab, host).host);
+    const own = standIn.get(host) ?? { image, heldUnits, files, ...(ownKernel.includes(host) ? kernel : {}) };
+    return prepareTwin(lab, host, { ...common, ...own });
+  });
   await writeWhole(lab.paths.settings, `${JSON.stringify(settings, null, 2)}\n`);
   await writeKnownHosts(lab);
   lab.progress({ stage: 'network', message: `namespace ${lab.names.netns}` });
@@ -96,6 +98,24 @@ async function up(opened: Lab, options: LabUpOptions): Promise<Lab> {
   return lab;
 }
 
+async function kernelFor(lab: Lab, image: GoldenImage, proxy: string | undefined): Promise<{ kernel: string }> {
+  checkTunnels();
+  const kernel = await twinKernel(lab, proxy);
+  await rootDisk(lab, image.layers);
+  return { kernel };
+}
+
+/** By the name of the twin that stands in for an NFS server. It has an image of its own, also among bare twins. */
+async function standInParts(
+  lab: Lab,
+  { cluster, proxy }: LabUpOptions,
+): Promise<ReadonlyMap<string, Omit<TwinParts, 'authorizedKey' | 'diskGiB'>>> {
+  const server = nfsServer(cluster);
+  if (server === undefined) return new Map();
+  const image = await goldenImage(lab, { packages: NFS_PACKAGES, ...(proxy === undefined ? {} : { proxy }) });
+  return new Map([[server.name, { image, heldUnits: [], files: NFS_FILES, ...(await kernelFor(lab, image, proxy)) }]]);
+}
+
 /** Twins of hosts that the spec no longer has. */
 async function removeTwins(before: Lab, wanted: Cluster): Promise<void> {
   const names = new Set(wanted.hosts.map((host) => host.name));
@@ -108,8 +128,9 @@ async function removeTwins(before: Lab, wanted: Cluster): Promise<void> {
 
 function settingsFrom(lab: Lab, options: LabUpOptions): LabSettings {
   const { lab: wanted } = options.cluster;
+  const server = nfsServer(options.cluster);
   return {
-    cluster: options.cluster,
+    cluster: { ...options.cluster, hosts: [...options.cluster.hosts, ...(server === undefined ? [] : [server])] },
     cacheDir: lab.cacheDir,
     memoryMiB: options.memoryMiB ?? wanted?.memoryMiB ?? lab.settings?.memoryMiB ?? defaultMemory(options.cluster),
     diskGiB: options.diskGiB ?? gib(wanted?.diskMiB) ?? lab.settings?.diskGiB ?? DEFAULT_DISK_GIB,

@@ -284,7 +284,7 @@ export interface Component {
   /** Packages of others that Debian does not install beside these. */
   readonly conflicts?: readonly string[];
   /** It needs of the kernel what containers do not have: twins of its hosts are given one of their own. */
-  readonly ownKernel?: true;
+  readonly ownKernel?: true | ((cluster: Cluster) => boolean);
   /** Units these packages bring that must not start before they are configured. */
   readonly units?: readonly string[];
   /** Template units of which it runs instances: `ceph-osd@`. */

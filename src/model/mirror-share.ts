@@ -11,8 +11,12 @@ export function shareAddress({ services }: Pick<Cluster, 'services'>): string | 
 }
 
 /** As `mount` takes it. */
+export function nfsExport(address: string, directory: string): string {
+  return `${address.includes(':') ? `[${address}]` : address}:/${directory}`;
+}
+
 export function sharedAt(address: string, directory: keyof typeof SHARED): string {
-  return `${address.includes(':') ? `[${address}]` : address}:/${SHARED[directory]}`;
+  return nfsExport(address, SHARED[directory]);
 }
 
 export function volumesAreShared(cluster: Pick<Cluster, 'services'>): boolean {

@@ -39,7 +39,9 @@ export function allUnits(deployed: readonly Deployed[]): readonly string[] {
 
 /** Hosts whose twins need a kernel of their own. */
 export function ownKernelHosts(cluster: Cluster, deployed: readonly Deployed[]): readonly string[] {
-  const needed = deployed.filter(({ component }) => component.ownKernel === true).flatMap(({ hosts }) => hosts);
+  const needed = deployed
+    .filter(({ component: { ownKernel } }) => ownKernel === true || ownKernel?.(cluster) === true)
+    .flatMap(({ hosts }) => hosts);
   return [...new Set([...(cluster.lab?.ownKernel ?? []), ...needed.map(({ name }) => name)])].toSorted();
 }
 

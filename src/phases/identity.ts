@@ -3,7 +3,7 @@
 // due is renewed by who deploys the whole cluster (`renew`).
 import type { Clock } from '../model/clock.ts';
 import { MAIL_SECRET } from '../components/monitoring/alertmanager.ts';
-import { CEPH_FSID_SECRET } from '../components/oslo/volume-store.ts';
+import { CEPH_FSID_SECRET } from '../model/volume-store.ts';
 import { cephUser } from '../model/ceph.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { CertificateContribution, Contributed, SecretContribution } from '../model/component.ts';

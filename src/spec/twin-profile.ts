@@ -3,6 +3,8 @@
 // with its reason in every report. An option that the spec leaves as the profile wants it is no difference.
 import { BMC_PORTS, hostsWithRole } from '../model/cluster.ts';
 import type { Bmc, Cluster, FileOverrides, Host, OptionValue, TwinDifference } from '../model/cluster.ts';
+import { nfsExport } from '../model/mirror-share.ts';
+import { foreignNfsUsers } from '../model/nfs.ts';
 import { contains, nthAddress, overlaps } from './addresses.ts';
 import { own } from './lookup.ts';
 import { pathText } from './positions.ts';
@@ -17,6 +19,8 @@ export interface TwinSettings {
   readonly aptProxy?: string;
   /** Where the probes of drills come from: the operator's addresses in the lab. */
   readonly operators?: readonly string[];
+  /** Address of the lab's NFS server, which has a directory for each service. */
+  readonly nfsServer?: string | undefined;
 }
 
 export interface TwinnedCluster {
@@ -25,7 +29,7 @@ export interface TwinnedCluster {
 }
 
 export function layTwinProfile(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
-  const steps = [layCeph, layServices, layTunnels, layConfig, layAccess, layHosts];
+  const steps = [layCeph, layNfs, layServices, layTunnels, layConfig, layAccess, layHosts];
   let current: TwinnedCluster = { cluster, differences: [] };
   for (const step of steps) {
     const next = step(current.cluster, settings);
@@ -49,6 +53,17 @@ function layCeph({ existingCeph, ...cluster }: Cluster): TwinnedCluster {
       ),
     ],
   };
+}
+
+function layNfs(cluster: Cluster, { nfsServer }: TwinSettings): TwinnedCluster {
+  if (nfsServer === undefined) return { cluster, differences: [] };
+  const services = { ...cluster.services };
+  const differences = foreignNfsUsers(cluster).flatMap((service) => {
+    const values = { real: services[service]?.['server'], twin: nfsExport(nfsServer, service) };
+    services[service] = { ...services[service], server: values.twin };
+    return changed(`services.${service}.server`, values, 'twins cannot reach it: one more twin stands in for it');
+  });
+  return { cluster: { ...cluster, services }, differences };
 }
 
 const UNSET = "hastack's default";

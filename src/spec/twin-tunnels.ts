@@ -1,5 +1,6 @@
 // What instances' networks need on twins: containers have no openvswitch module, so Open vSwitch forwards in a process,
-// and then tunnels need a network of their own. All of it could stand in a spec. Nothing changes without Neutron.
+// and then tunnels need a network of their own. All of it could stand in a spec. Nothing changes without Neutron, nor where the spec
+// names a datapath or has routers of Neutron's agents on compute hosts: with the kernel's datapath, twins get a kernel of their own.
 import type { Cluster, Network, TwinDifference } from '../model/cluster.ts';
 import { hostsWithRole } from '../model/cluster.ts';
 import { nthAddress, overlaps } from './addresses.ts';
@@ -16,11 +17,12 @@ export function layTunnels(cluster: Cluster): {
   readonly differences: readonly TwinDifference[];
 } {
   const neutron = cluster.services['neutron'];
-  if (neutron === undefined || neutron['datapath'] === 'netdev') return { cluster, differences: [] };
+  if (neutron === undefined || neutron['datapath'] !== undefined) return { cluster, differences: [] };
+  if (neutron['backend'] === 'ovs' && neutron['dvr'] === true) return { cluster, differences: [] };
   const services = { ...cluster.services, neutron: { ...neutron, datapath: 'netdev' } };
   const datapath = {
     option: 'services.neutron.datapath',
-    real: typeof neutron['datapath'] === 'string' ? neutron['datapath'] : "hastack's default",
+    real: "hastack's default",
     twin: 'netdev',
     reason: KERNEL,
   };

@@ -30,6 +30,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 beforeEach(() => {
   for (const name of readdirSync(root)) rmSync(join(root, name), { recursive: true });
   cpSync(join(REPOSITORY, 'examples'), join(root, 'examples'), { recursive: true });
+  cpSync(join(REPOSITORY, 'campaigns/own-kernels.yaml'), join(root, 'campaigns/own-kernels.yaml'));
   writeFileSync(join(root, 'report.json'), JSON.stringify(REPORT));
 });
 
@@ -82,7 +83,7 @@ describe('npm run layouts', () => {
     async () => {
       answer();
       expect((await layouts()).code).toBe(0);
-      expect(rehearsed()).toHaveLength(9);
+      expect(rehearsed()).toHaveLength(11);
       const known = new Set(DRILLS.map(({ name }) => name));
       for (const line of read('calls')
         .split('\n')
@@ -130,6 +131,8 @@ describe('npm run layouts', () => {
       'split-plane-l3-ha',
       'ceph',
       'pacemaker-all',
+      'two-node-drbd',
+      'own-kernels',
       'three-servers',
       'eight-servers',
     ]);

@@ -60,16 +60,18 @@ export interface Twins {
 
 /** `command`: what wants to go to the twins. Without one they are only handled. */
 export async function openTwins(call: Call<object>, spec = DEFAULT_SPEC, command?: string): Promise<Twins> {
-  const [{ layTwinProfile }, { openLab }, { packageProxyUrl }, { vantageAddress }] = await Promise.all([
+  const [{ layTwinProfile }, { openLab }, { packageProxyUrl }, { vantageAddress }, { nfsServer }] = await Promise.all([
     import('../../spec/twin-profile.ts'),
     import('../../lab/context.ts'),
     import('../../lab/package-cache.ts'),
     import('../../lab/topology.ts'),
+    import('../../lab/nfs-server.ts'),
   ]);
   const { cluster: real, doubts, loaded } = await openSpec(command ?? 'lab', spec);
   const { cluster } = layTwinProfile(real, {
     aptProxy: packageProxyUrl(real),
     operators: real.networks.map(({ name }) => vantageAddress(real, name)),
+    nfsServer: nfsServer(real)?.sshAddress,
   });
   const { world, flags } = call;
   const options: LabOptions = {

@@ -6,7 +6,7 @@ import { atLeast, majority } from '../../model/failure.ts';
 import type { ComponentRule, FailureRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
 import { timer } from '../oslo/timers.ts';
-import { EXISTING_CEPH, volumeStore } from '../oslo/volume-store.ts';
+import { EXISTING_CEPH, volumeStore } from '../../model/volume-store.ts';
 import { TIMERS } from './ceph-conf.ts';
 import { copiesOf, osdHosts } from './layout.ts';
 

@@ -14,7 +14,7 @@ import { schema } from '../oslo/db-sync.ts';
 import { mirroredUnit, runsWithMirror } from '../oslo/mirror.ts';
 import { locks } from '../oslo/sections.ts';
 import { uwsgiIni, uwsgiUnit } from '../oslo/uwsgi.ts';
-import { VOLUME_KEY_SECRET, volumeStore } from '../oslo/volume-store.ts';
+import { VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { wsgiProgram } from '../oslo/wsgi-program.ts';
 import type { WsgiProgram } from '../oslo/wsgi-program.ts';
@@ -54,7 +54,7 @@ export default component({
   id: NAME,
   title: 'Cinder',
   roles: ['control'],
-  after: ['keystone', 'rabbitmq', 'rabbitmq-mirrored', 'etcd', 'ceph', 'glance', 'cinder-nfs'],
+  after: ['keystone', 'rabbitmq', 'rabbitmq-mirrored', 'etcd', 'ceph', 'glance', 'cinder-nfs', 'cinder-lvm'],
   when: (cluster) => NAME in cluster.services,
   packages: [
     API,

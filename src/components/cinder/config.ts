@@ -3,14 +3,14 @@
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { cephUser, poolName } from '../../model/ceph.ts';
 import type { Cluster } from '../../model/cluster.ts';
-import type { ClusterContext, HostContext } from '../../model/component.ts';
+import type { HostContext } from '../../model/component.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection, serviceUserSection } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
 import { CA_FILE, MIDDLEWARE, concurrencySection } from '../oslo/sections.ts';
 import { vipAddress } from '../oslo/vips.ts';
-import { CEPH_FSID_SECRET, volumeStore } from '../oslo/volume-store.ts';
-import type { VolumeStore } from '../oslo/volume-store.ts';
+import { CEPH_FSID_SECRET, volumeGroup, volumeStore } from '../../model/volume-store.ts';
+import type { VolumeStore } from '../../model/volume-store.ts';
 import { volumeServiceMoves } from './moving.ts';
 
 const NAME = 'cinder';
@@ -87,17 +87,12 @@ function backendSection(ctx: HostContext, store: VolumeStore): OptionTable {
     case 'lvm':
       return {
         volume_driver: 'cinder.volume.drivers.lvm.LVMVolumeDriver',
-        volume_group: volumeGroup(ctx),
+        volume_group: volumeGroup(ctx.cluster),
         target_protocol: 'iscsi',
         target_helper: 'tgtadm',
         target_ip_address: ctx.address('storage'),
       };
   }
-}
-
-function volumeGroup(ctx: ClusterContext): string {
-  const wanted = ctx.options(NAME)['volumeGroup'];
-  return typeof wanted === 'string' ? wanted : 'cinder-volumes';
 }
 
 /** Backups go to Ceph when volumes do; else to a directory of the host, until a shared place is configured. */

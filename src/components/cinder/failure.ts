@@ -3,7 +3,7 @@
 import type { ClusterContext } from '../../model/component.ts';
 import type { ComponentRule } from '../../model/failure.ts';
 import { apiRule, workerRule } from '../oslo/failure.ts';
-import { CEPH_PARTS, volumeStore } from '../oslo/volume-store.ts';
+import { CEPH_PARTS, volumeStore } from '../../model/volume-store.ts';
 import { endpoint } from './endpoint.ts';
 import { VOLUME_SERVICE, volumeServiceMoves } from './moving.ts';
 

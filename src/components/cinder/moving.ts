@@ -7,7 +7,7 @@ import type { ClusterContext, HealthCheck, MirroredContribution } from '../../mo
 import type { MemberGroup } from '../../model/member-group.ts';
 import { hasMirror, mirroredGroup, whereItRuns } from '../oslo/mirror.ts';
 import { resourceId } from '../oslo/mirror-cib.ts';
-import { volumeStore } from '../oslo/volume-store.ts';
+import { volumeStore } from '../../model/volume-store.ts';
 
 export const VOLUME_SERVICE = 'cinder-volume';
 /** It says that it is ready only when the broker answers. */

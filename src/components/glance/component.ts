@@ -28,7 +28,7 @@ import {
 } from '../oslo/mirror.ts';
 import { resourceId } from '../oslo/mirror-cib.ts';
 import { lockDirectory } from '../oslo/sections.ts';
-import { CEPH_PARTS } from '../oslo/volume-store.ts';
+import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { DATA, NAME, PORT, glanceConf, storeOf } from './config.ts';
 

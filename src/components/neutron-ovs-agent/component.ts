@@ -21,7 +21,7 @@ import {
   agentSection,
   agentUnits,
 } from '../oslo/neutron-agents.ts';
-import { OVS_UNITS, datapathOf, openVswitchSteps } from '../oslo/open-vswitch.ts';
+import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../oslo/open-vswitch.ts';
 import { bridgeMappings, providerBridges } from '../oslo/provider-networks.ts';
 import { concurrencySection, locks } from '../oslo/sections.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
@@ -37,6 +37,7 @@ export default component({
   after: [NAME],
   when: withAgents,
   packages: ['openvswitch-switch', OVS_AGENT],
+  ownKernel: inTheKernel,
   units: [...OVS_UNITS, `${OVS_AGENT}.service`],
   ports: [{ port: VXLAN_PORT, protocol: 'udp', use: 'tunnel', from: 'members' }],
   steps: [...openVswitchSteps(() => ({})), { on: 'each', resources: hostResources }],

@@ -36,7 +36,16 @@ export default component({
   title: 'Nova compute',
   service: 'nova',
   roles: ['compute'],
-  after: ['nova', 'ovn-host', 'neutron-ovs-agent', 'ceph', 'ceph-client', 'instance-ha-gate', 'mirror-share-client'],
+  after: [
+    'nova',
+    'ovn-host',
+    'neutron-ovs-agent',
+    'ceph',
+    'ceph-client',
+    'instance-ha-gate',
+    'mirror-share-client',
+    'iscsi-initiator',
+  ],
   when: (cluster) => 'nova' in cluster.services,
   // Not nova-compute-qemu, which brings QEMU for every architecture: how instances run is an option only.
   packages: [UNIT, 'nova-compute-kvm', 'libvirt-daemon-system', 'libvirt-clients', 'qemu-system-x86'],

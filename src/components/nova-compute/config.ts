@@ -9,7 +9,7 @@ import { cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { cinderSection, clientSection, endpointSection, serviceUserSection } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
 import { REPORTS } from '../oslo/timers.ts';
-import { CEPH_FSID_SECRET, volumeStore } from '../oslo/volume-store.ts';
+import { CEPH_FSID_SECRET, volumeStore } from '../../model/volume-store.ts';
 
 const NAME = 'nova';
 export const CONF = '/etc/nova/nova-compute.conf';

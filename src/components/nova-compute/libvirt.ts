@@ -12,7 +12,7 @@ import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
 import { sh } from '../../remote/shell.ts';
 import { bracketed, tlsFiles } from '../oslo/ovn.ts';
-import { CEPH_FSID_SECRET, VOLUME_KEY_SECRET, volumeStore } from '../oslo/volume-store.ts';
+import { CEPH_FSID_SECRET, VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';
 import { CEPH_SECRET, diskKeyId, sharesKeyOfVolumes, withCeph } from './config.ts';
 
 export const LIBVIRT_TLS_PORT = 16_514;

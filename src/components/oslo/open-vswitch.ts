@@ -35,6 +35,10 @@ export function datapathOf(ctx: Pick<HostContext, 'options'>): 'system' | 'netde
   return ctx.options('neutron')['datapath'] === 'netdev' ? 'netdev' : 'system';
 }
 
+export function inTheKernel({ services }: Pick<Cluster, 'services'>): boolean {
+  return services['neutron']?.['datapath'] !== 'netdev';
+}
+
 /** `values`: what the driver of the switch wants to stand in it from the start. */
 export function openVswitchSteps(values: (ctx: HostContext) => OvsValues): readonly ComponentStep[] {
   return [

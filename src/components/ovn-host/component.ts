@@ -9,7 +9,7 @@ import { file } from '../../resources/file.ts';
 import type { OvsValues } from '../../resources/ovs.ts';
 import { unit } from '../../resources/unit.ts';
 import { withOvn } from '../oslo/networks.ts';
-import { OVS_UNITS, datapathOf, openVswitchSteps } from '../oslo/open-vswitch.ts';
+import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../oslo/open-vswitch.ts';
 import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../oslo/ovn.ts';
 import { bridgeMappings, providerBridges } from '../oslo/provider-networks.ts';
 import { ovnHostFailure } from './failure.ts';
@@ -27,6 +27,7 @@ export default component({
   startedBy: 'host',
   when: withOvn,
   packages: ['openvswitch-switch', 'ovn-host'],
+  ownKernel: inTheKernel,
   units: [...OVS_UNITS, 'ovn-host.service', 'ovn-controller.service'],
   certificates: [{ name: CERTIFICATE, owner: 'root', group: 'root', uses: ['internal'] }],
   ports: [{ port: GENEVE_PORT, protocol: 'udp', use: 'tunnel', from: 'members' }],

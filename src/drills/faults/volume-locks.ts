@@ -2,7 +2,7 @@
 // it to whoever asks, and takes it back for its next write. From one that is dead it is taken, and that one is barred.
 // So a lock that left a lost host whose client is not barred was handed over: the instance still ran there.
 // Manual: https://docs.ceph.com/en/reef/rbd/rbd-exclusive-locks/
-import { volumeStore } from '../../components/oslo/volume-store.ts';
+import { volumeStore } from '../../model/volume-store.ts';
 import { poolName } from '../../model/ceph.ts';
 import { sh } from '../../remote/shell.ts';
 import type { FaultContext, Look } from '../drill.ts';

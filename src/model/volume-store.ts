@@ -1,5 +1,5 @@
 // Where Cinder keeps volumes, which Nova, Ceph and the failure rules must know as well.
-import type { Cluster } from '../../model/cluster.ts';
+import type { Cluster } from './cluster.ts';
 
 export type VolumeStore = 'ceph' | 'nfs' | 'lvm';
 
@@ -10,6 +10,12 @@ export function volumeStore(cluster: Cluster): VolumeStore | undefined {
   const wanted = options['store'];
   if (wanted === 'ceph' || wanted === 'nfs' || wanted === 'lvm') return wanted;
   return 'ceph' in cluster.services ? 'ceph' : 'lvm';
+}
+
+/** With `store: lvm`, on each of Cinder's hosts. */
+export function volumeGroup({ services }: Pick<Cluster, 'services'>): string {
+  const wanted = services['cinder']?.['volumeGroup'];
+  return typeof wanted === 'string' ? wanted : 'cinder-volumes';
 }
 
 /** By its failure rule. */
