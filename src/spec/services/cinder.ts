@@ -28,7 +28,6 @@ export default service({
       .describe('nfs: server and path of the export, `10.10.10.50:/cinder`.'),
     volumeGroup: value.reference.optional().describe('lvm: the volume group, on each of its hosts.'),
   },
-  onTrial: { store: ['lvm'] },
   profiles: [
     ...WORKERS,
     {

@@ -17,6 +17,5 @@ export default service({
       .describe('Where images are kept.'),
     server: z.string().min(1).max(1024).optional().describe('Server and path of the store: `10.10.10.50:/glance`.'),
   },
-  onTrial: { store: ['nfs'] },
   profiles: WORKERS,
 });

@@ -190,10 +190,10 @@ const CLOUD: readonly RuleCase[] = [
   {
     rule: 'on-trial',
     why: 'a way to run a service that no rehearsal has shown yet',
-    edits: [['  keystone: {', '  glance: { store: nfs, server: "10.10.10.50:/images" }\n  keystone: {']],
-    line: 'glance:',
-    says: /not yet rehearsed Glance \(images\) with store: nfs to an instance/,
-    follow: [['store: nfs, server: "10.10.10.50:/images"', 'hosts: [ctl1]']],
+    edits: [['  keystone: {', '  ceph: { devices: [/dev/disk/by-id/a], metrics: true }\n  keystone: {']],
+    line: 'ceph:',
+    says: /not yet rehearsed Ceph.* with metrics: true to an instance/,
+    follow: [[', metrics: true', '']],
   },
   {
     rule: 'volume-store',
