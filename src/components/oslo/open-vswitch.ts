@@ -31,8 +31,8 @@ const LINKS = '/usr/local/lib/hastack/ovs-links';
 const NO_MODULE = '/etc/hastack/openvswitch-modprobe.conf';
 const TUNNEL_BRIDGE = 'br-tunnel';
 
-export function datapathOf(ctx: Pick<HostContext, 'options'>): 'system' | 'netdev' {
-  return ctx.options('neutron')['datapath'] === 'netdev' ? 'netdev' : 'system';
+export function datapathOf({ cluster }: Pick<HostContext, 'cluster'>): 'system' | 'netdev' {
+  return inTheKernel(cluster) ? 'system' : 'netdev';
 }
 
 export function inTheKernel({ services }: Pick<Cluster, 'services'>): boolean {
