@@ -144,7 +144,7 @@ describe('npm run layouts', () => {
     await layouts('ceph');
     expect(rehearsed()).toEqual(['ceph']);
     await layouts('--anew');
-    expect(rehearsed()).toHaveLength(10);
+    expect(rehearsed()).toHaveLength(12);
   });
 
   it('fails when a layout fails, and names those that there are', async () => {

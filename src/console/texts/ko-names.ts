@@ -16,6 +16,7 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   'ovn-central': '네트워크 지도',
   'ovn-host': '호스트 네트워크',
   cinder: '볼륨',
+  'cinder-lvm': 'LVM의 볼륨',
   heat: '스택',
   horizon: '대시보드',
   'ceph-mon': '스토리지: 관리자',

@@ -23,9 +23,10 @@ function overridable(): ReadonlySet<string> {
     },
   );
   const { services } = cloudCluster();
-  const otherwise = { neutron: { backend: 'ovs' }, glance: { store: 'nfs', server: '10.10.10.50:/glance' } };
-  const pacemaker = { pacemaker: { hosts: services['galera']?.['hosts'] } };
   const controllers = { hosts: ['ctl1', 'ctl2', 'ctl3'] };
+  const glance = { ...controllers, store: 'nfs', server: '10.10.10.50:/glance' };
+  const otherwise = { neutron: { backend: 'ovs' }, glance };
+  const pacemaker = { pacemaker: { hosts: services['galera']?.['hosts'] } };
   const pair = { drbd: { hosts: ['ctl1', 'ctl2'] }, mariadb: { hosts: ['ctl1', 'ctl2'] }, ...pacemaker };
   const monitored = { galera: controllers, exporters: controllers, monitoring: {} };
   for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, pair, monitored]) {
