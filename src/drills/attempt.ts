@@ -102,9 +102,10 @@ function whyNever({ run, drill }: AttemptContext): string | undefined {
   return `the redundancy that is there does not tolerate it: ${stops.join(', ')}`;
 }
 
-function stopsInstances({ cluster }: DrillRun, { fault, fences }: Drill, host: string): boolean {
+function stopsInstances({ cluster }: DrillRun, { fault, fences, crowds }: Drill, host: string): boolean {
   const roles = cluster.hosts.find(({ name }) => name === host)?.roles ?? [];
-  return (['host-power-off', 'host-reboot'].includes(fault) || fences === true) && roles.includes('compute');
+  const harms = ['host-power-off', 'host-reboot'].includes(fault) || fences === true || crowds === true;
+  return harms && roles.includes('compute');
 }
 
 function faultContextOf({ run, hosts }: AttemptContext, placement: Placement, began: number): FaultContext {

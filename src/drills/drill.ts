@@ -109,6 +109,8 @@ export interface Drill {
   readonly findsHarm?: true;
   /** No request of these may fail, not even for a moment. */
   readonly noFailures?: readonly ProbeName[];
+  /** It takes from the instances on its host what they need: on real servers it is refused on compute hosts. */
+  readonly crowds?: true;
   /** Nobody takes over: the outage ends only with the repair, and counts until then. */
   readonly untilRepaired?: true;
   /** At least this long between fault and heal; longer (up to `holdAtMost`) until the probes succeed again. */

@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { sampleCluster } from '../../test/support/sample-cluster.ts';
 import { systemClock } from '../lib/system-clock.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { RunEvent } from '../model/event.ts';
@@ -202,6 +203,16 @@ describe('runDrills', () => {
       reason: expect.stringMatching(/twins only/),
     });
     expect(scripts).toEqual([]);
+  });
+
+  it('takes nothing from instances on real servers', async () => {
+    const { run } = runOf([quick(keystoneFrozen, { crowds: true })], { lab: false });
+    const cluster = sampleCluster();
+    const hosts = cluster.hosts.map((host) => ({ ...host, roles: [...host.roles, 'compute' as const] }));
+    expect((await runDrills({ ...run, cluster: { ...cluster, hosts } })).drills[0]).toMatchObject({
+      verdict: 'refused',
+      reason: expect.stringMatching(/may run instances of users/),
+    });
   });
 
   it('has told of the drills that were over when it is aborted', { timeout: 60_000 }, async () => {

@@ -13,6 +13,7 @@ const drill: Drill = {
   probes: ['http-get', 'token-validate', 'token-issue', 'mariadb-set'],
   notOnTwins: 'twins share the memory of one machine, but for those with a kernel of their own (lab.ownKernel)',
   apart: true,
+  crowds: true,
   target: ({ vipHolder, writer }) => (vipHolder === writer ? undefined : writer),
   wants: 'a Galera writer that does not hold the VIP',
   makeFault: ({ hosts }, host) => takeMemory({ hosts, host }),
