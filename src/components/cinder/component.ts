@@ -97,8 +97,7 @@ export default component({
     { on: 'one', resources: () => [databaseSchema()] },
     {
       on: 'members',
-      group: (ctx) =>
-        apiGroup(ctx, { id: API, component: NAME, unit: API, endpoint, healthPath: '/healthcheck', startTimeout: 120 }),
+      group: (ctx) => apiGroup(ctx, { id: API, component: NAME, unit: API, endpoint, healthPath: '/healthcheck' }),
     },
     { on: 'one', resources: (ctx) => (volumeServiceMoves(ctx.cluster) ? runsWithMirror(ctx, VOLUME_SERVICE) : []) },
     ...WORKERS.map(({ id }) => ({

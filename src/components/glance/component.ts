@@ -103,7 +103,7 @@ export default component({
 function group(ctx: ClusterContext): MemberGroup {
   if (!isMirrored(ctx.cluster, NAME)) {
     const unitName = { id: NAME, unit: UNIT, endpoint, healthPath: HEALTH_PATH };
-    return apiGroup(ctx, { ...unitName, startTimeout: START_TIMEOUT, drainSeconds: DRAIN });
+    return apiGroup(ctx, { ...unitName, drainSeconds: DRAIN });
   }
   return mirroredGroup({
     id: NAME,

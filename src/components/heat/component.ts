@@ -67,7 +67,6 @@ export default component({
           unit: api.unit,
           endpoint: api.endpoint,
           healthPath: '/healthcheck',
-          startTimeout: 120,
         }),
     })),
     { on: 'one', resources: (ctx: ClusterContext) => [served(ctx)] },

@@ -80,8 +80,7 @@ export default component({
     { on: 'one', resources: () => [sessionTable()] },
     {
       on: 'members',
-      group: (ctx: ClusterContext) =>
-        apiGroup(ctx, { id: NAME, unit: UNIT, endpoint, healthPath: HEALTH_PATH, startTimeout: 120 }),
+      group: (ctx: ClusterContext) => apiGroup(ctx, { id: NAME, unit: UNIT, endpoint, healthPath: HEALTH_PATH }),
     },
   ],
   health: (ctx) => [answersOnHost(ctx, 'Horizon', { endpoint, unit: UNIT })],

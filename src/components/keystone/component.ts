@@ -82,8 +82,7 @@ export default component({
     { on: 'one', resources: setUp },
     {
       on: 'members',
-      group: (ctx) =>
-        apiGroup(ctx, { id: 'keystone', unit: 'keystone', endpoint, healthPath: HEALTH_PATH, startTimeout: 120 }),
+      group: (ctx) => apiGroup(ctx, { id: 'keystone', unit: 'keystone', endpoint, healthPath: HEALTH_PATH }),
     },
     { on: 'one', resources: catalogue },
   ],

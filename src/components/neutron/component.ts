@@ -101,7 +101,7 @@ export default component({
     { on: 'members', group: (ctx) => workerGroup(ctx, { id: RPC, component: NAME, unit: RPC }) },
     {
       on: 'members',
-      group: (ctx) => apiGroup(ctx, { id: NAME, unit: API, endpoint, healthPath: HEALTH_PATH, startTimeout: 180 }),
+      group: (ctx) => apiGroup(ctx, { id: NAME, unit: API, endpoint, healthPath: HEALTH_PATH }),
     },
     { on: 'each', resources: ({ cluster }) => daemonsOf(cluster).map(({ name }) => unit(name)) },
     { on: 'one', resources: (ctx) => [servedThroughVip(ctx, NAME, 'network')] },

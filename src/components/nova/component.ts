@@ -81,7 +81,7 @@ function group(ctx: ClusterContext, options: Pick<ApiGroupOptions, 'id' | 'endpo
   const { check } = options.endpoint;
   const healthPath = check.kind === 'http' ? check.path : '/';
   // At first all of Nova starts at once, beside Neutron: on one processor that took more than two minutes.
-  return apiGroup(ctx, { ...options, component: NAME, unit: options.id, healthPath, startTimeout: 300 });
+  return apiGroup(ctx, { ...options, component: NAME, unit: options.id, healthPath });
 }
 
 function hostResources(ctx: HostContext): readonly Resource[] {

@@ -8,6 +8,9 @@ import { sh } from '../../remote/shell.ts';
 import { runOnce } from '../../resources/run.ts';
 import { CA_FILE } from './sections.ts';
 
+/** Seconds. A first apply starts all APIs at once: on a host with one processor Neutron answered after 200. */
+const START_TIMEOUT = 300;
+
 /** Seconds. */
 const DRAIN_DEADLINE = 20;
 /** Seconds a balancer may take to find a server up again. */
@@ -22,7 +25,6 @@ export interface ApiGroupOptions {
   readonly endpoint: EndpointContribution;
   /** Path that answers 200 when the service is well. */
   readonly healthPath: string;
-  readonly startTimeout: number;
   /** Requests that run longer than this are cut when their server restarts; 20 s unless given. */
   readonly drainSeconds?: number;
 }
@@ -36,7 +38,7 @@ export function apiGroup(ctx: ClusterContext, options: ApiGroupOptions): MemberG
     hosts,
     kind: 'stateless',
     units: [`unit:${options.unit}`],
-    startTimeout: options.startTimeout,
+    startTimeout: START_TIMEOUT,
     read: (host) => ({ text: readScript(ctx, options, host), timeout: 10 }),
     parse: (_host, output) => {
       const detail = output.trim();

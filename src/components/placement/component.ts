@@ -63,7 +63,7 @@ export default component({
     { on: 'one', resources: () => [databaseSchema()] },
     {
       on: 'members',
-      group: (ctx) => apiGroup(ctx, { id: NAME, unit: UNIT, endpoint, healthPath: HEALTH_PATH, startTimeout: 120 }),
+      group: (ctx) => apiGroup(ctx, { id: NAME, unit: UNIT, endpoint, healthPath: HEALTH_PATH }),
     },
     { on: 'one', resources: (ctx: ClusterContext) => [servedThroughVip(ctx, NAME, 'placement')] },
   ],
