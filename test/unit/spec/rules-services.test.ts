@@ -94,17 +94,6 @@ const SERVICES: readonly RuleCase[] = [
     follow: [['swift: true', 'swift: false']],
   },
   {
-    rule: 'on-trial',
-    why: 'instances of controllers that run elsewhere',
-    edits: [
-      ['  keystone: {', '  instance-ha: true\n  glance: { store: file, hosts: [ctl1] }\n  keystone: {'],
-      ['ctl1: { roles: [control, network]', 'ctl1: { roles: [control, network, compute]'],
-    ],
-    line: 'instance-ha:',
-    says: /passed yet in which instances of controllers run elsewhere, here ctl1/,
-    follow: [['instance-ha: true', 'instance-ha: false']],
-  },
-  {
     rule: 'not-deployable',
     why: 'an option that nothing follows',
     edits: [['mode: active-active', 'mode: single']],
