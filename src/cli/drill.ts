@@ -1,5 +1,4 @@
 // hastack drill: fails real parts and measures what users lose.
-import type { Cluster } from '../model/cluster.ts';
 import type { DrillReport } from '../model/drill.ts';
 import { HastackError } from '../model/error.ts';
 import { command, toggle } from './command.ts';
@@ -9,6 +8,7 @@ import { prepareRun } from './run-input.ts';
 import { imageFlags, imageFor } from './guest-image.ts';
 import type { ImageFlags } from './guest-image.ts';
 import { DEFAULT_SPEC, isSpecPath } from './spec-argument.ts';
+import { bootsInstance, isUsualFor } from '../drills/drill.ts';
 import type { Drill } from '../drills/drill.ts';
 
 interface DrillFlags extends ImageFlags {
@@ -72,15 +72,13 @@ async function drill(call: Call<DrillFlags>, ...words: readonly string[]): Promi
     const { drillFlow } = await import('../flows/drill.ts');
     const lab = flags.lab ?? false;
     const { cluster } = prepared.input;
-    const drills = names.length > 0 ? chosen : chosen.filter((each) => isAbout(each, cluster));
+    const drills = names.length > 0 ? chosen : chosen.filter((each) => isUsualFor(each, cluster));
     const { report, ok, file } = await drillFlow(prepared.input, {
       drills,
       program: programOf(call),
       tolerance: lab && !flags.strict ? TWIN_TOLERANCE : 1,
       lab,
-      image: drills.some(({ probes }) => probes.some((probe) => probe.startsWith('instance-')))
-        ? await imageFor(flags, prepared.input)
-        : undefined,
+      image: drills.some(bootsInstance) ? await imageFor(flags, prepared.input) : undefined,
       command: again(flags, [spec, ...names]),
     });
     output.close();
@@ -89,11 +87,6 @@ async function drill(call: Call<DrillFlags>, ...words: readonly string[]): Promi
   } finally {
     output.close();
   }
-}
-
-/** It has the services, and the shape, that the drill is about. */
-function isAbout({ services = [], shape }: Drill, cluster: Cluster): boolean {
-  return services.every((id) => id in cluster.services) && shape?.(cluster) !== false;
 }
 
 /** What the user types to do this again. */

@@ -2,6 +2,7 @@
 //
 // Refuses when the cluster is not healthy, or when no host fits. Probes and echo server are ended in any case.
 import type { DrillResult, RestoredBy } from '../model/drill.ts';
+import { bootsInstance } from './drill.ts';
 import type { Drill, FaultContext, Placement } from './drill.ts';
 import type { Fault } from './faults/fault.ts';
 import { hostLogs } from './host-logs.ts';
@@ -52,7 +53,7 @@ export async function attemptDrill(asked: AttemptContext): Promise<AttemptResult
   }
   const placement = await placementFor(placementQuestion(context), drill);
   const host = drill.target(placement);
-  if (host === undefined) return refused(context, startedAt, `there is no host to fail: wanted ${drill.wants}`);
+  if (host === undefined) return refused(context, startedAt, whyNoTarget(drill, placement));
   const faultContext = faultContextOf(context, placement, startedAt.monotonic);
   const fault = drill.makeFault(faultContext, host);
   const stopped = (fault.hosts ?? [host]).find((each) => !run.lab && stopsInstances(run, drill, each));
@@ -100,6 +101,12 @@ function whyNever({ run, drill }: AttemptContext): string | undefined {
   const stops = run.notTolerated?.(drill.component, drill.atOnce ?? 1) ?? [];
   if (stops.length === 0) return undefined;
   return `the redundancy that is there does not tolerate it: ${stops.join(', ')}`;
+}
+
+function whyNoTarget(drill: Drill, { instance }: Placement): string {
+  if (bootsInstance(drill) && instance === undefined)
+    return 'no instance could be made for it: `hastack verify` says why';
+  return `there is no host to fail: wanted ${drill.wants}`;
 }
 
 function stopsInstances({ cluster }: DrillRun, { fault, fences, crowds }: Drill, host: string): boolean {

@@ -119,3 +119,12 @@ export interface Drill {
   /** Until every health check is green again. */
   readonly healWithinSeconds: number;
 }
+
+/** It is made when none is named: the cluster has the services and the shape that it is about, and something is left to serve. */
+export function isUsualFor({ services = [], shape, total }: Drill, cluster: Cluster): boolean {
+  return total !== true && services.every((id) => id in cluster.services) && shape?.(cluster) !== false;
+}
+
+export function bootsInstance({ probes }: Drill): boolean {
+  return probes.some((probe) => probe.startsWith('instance-'));
+}

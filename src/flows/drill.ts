@@ -1,6 +1,7 @@
 // `hastack drill`: steady state → probes → fault → hold → heal → verdict, for each drill; then the report.
 // Reports go to `<state>/reports/<run>.{json,html}`, after each drill: a run that is killed keeps those that were made.
 // An interrupted drill heals first.
+import { bootsInstance } from '../drills/drill.ts';
 import { allPassed, runDrills } from '../drills/engine.ts';
 import { historyEntries, withHistory, type HistoryEntry } from '../drills/history.ts';
 import { htmlReport } from '../drills/report/html.ts';
@@ -45,8 +46,7 @@ export async function drillFlow(input: RunInput, options: DrillOptions): Promise
 
 async function measure(run: Run, options: DrillOptions): Promise<DrillReport> {
   const { image, drills } = options;
-  const instance = drills.some(({ probes }) => probes.some((probe) => probe.startsWith('instance-')));
-  if (!instance || image === undefined) return measureWith(run, options);
+  if (!drills.some(bootsInstance) || image === undefined) return measureWith(run, options);
   const { report, leftBehind } = await withCloudUser(run, { image, clean: false }, async ({ bench, sweep }) => {
     try {
       const measured = await measureWith(run, options, await instanceIfAny(run, bench, drills));

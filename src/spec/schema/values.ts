@@ -101,6 +101,15 @@ export const interfaceName = z
   .meta({ title: 'the name of a network interface, at most 15 characters', examples: ['eno1'] })
   .register(MEANT, meant.interfaceName);
 
+/** lvm(8), "valid names". */
+export const volumeGroup = z
+  .string()
+  .regex(/^(?!\.\.?$)[\w+.][\w+.-]{0,126}$/)
+  .meta({
+    title: 'the name of a volume group, not its path: letters, digits and + _ . -',
+    examples: ['cinder-volumes'],
+  });
+
 export const port = z
   .int()
   .min(1)

@@ -26,7 +26,7 @@ export default service({
       .max(1024)
       .optional()
       .describe('nfs: server and path of the export, `10.10.10.50:/cinder`.'),
-    volumeGroup: value.reference.optional().describe('lvm: the volume group, on each of its hosts.'),
+    volumeGroup: value.volumeGroup.optional().describe('lvm: the volume group, on each of its hosts.'),
   },
   profiles: [
     ...WORKERS,
