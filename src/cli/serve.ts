@@ -3,9 +3,13 @@ import { dirname, join } from 'node:path';
 import { HastackError } from '../model/error.ts';
 import type { RunInput } from '../phases/run.ts';
 import type { AccessRole } from '../server/access.ts';
+import type { Cloud } from '../server/cloud.ts';
+import type { ConsoleOptions } from '../server/console.ts';
 import type { Names, Place } from '../server/place.ts';
-import { command } from './command.ts';
+import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
+import { programOf } from './drill.ts';
+import { imageFor } from './guest-image.ts';
 import { prepareRun } from './run-input.ts';
 import { specArgument } from './spec-argument.ts';
 
@@ -13,6 +17,7 @@ interface ServeFlags {
   readonly listen?: string;
   readonly certificate?: string;
   readonly key?: string;
+  readonly keystone?: boolean;
   readonly socket?: string;
 }
 
@@ -21,24 +26,26 @@ const text = (placeholder: string, brief: string) =>
 
 export const serveCommand = command<ServeFlags, [string]>({
   brief: 'Open the console: the cluster as a page',
-  usage: '[--listen ADDRESS:PORT] [--certificate FILE --key FILE] [--lab] [SPEC]',
+  usage: '[--listen ADDRESS:PORT] [--certificate FILE --key FILE] [--keystone] [--lab] [SPEC]',
   description: [
     'Prints links: each lets one browser in, once. The page says whether the cloud is safe now and what the loss of any',
     'server would cost, and follows the cluster while it is open. Nobody else can reach it unless --listen says so;',
-    'then it speaks TLS, with your certificate or one of the cluster. Who has a link to act may also update and',
-    'reboot servers one by one, and start, stop and move instances. Ctrl-C ends it.',
+    'then it speaks TLS, with your certificate or one of the cluster. Who has a link to act may also repair, drill,',
+    'update and reboot servers one by one, and start, stop and move instances. Ctrl-C ends it.',
   ].join('\n'),
   examples: [
     { command: 'hastack serve', does: 'on this machine only, port 8470' },
     { command: 'hastack serve --lab', does: 'the twins' },
     { command: 'ssh -L 8470:127.0.0.1:8470 operator@jump hastack serve', does: 'on another machine, seen on this one' },
     { command: 'hastack serve --listen 10.0.0.5:8470', does: 'for everybody in that network who has a link' },
+    { command: 'hastack serve --listen 10.0.0.5:8470 --keystone', does: 'for a team: with their names and passwords' },
   ],
   uses: ['lab', 'state'],
   flags: {
     listen: text('ADDRESS:PORT', 'Where others reach it; 127.0.0.1:8470 unless given'),
     certificate: text('FILE', 'With --listen: certificate and chain, PEM; one of the cluster unless given'),
     key: text('FILE', 'Its key, PEM'),
+    keystone: toggle('Let users of the cloud in too: admins of the project admin may act, its readers look'),
     socket: { ...text('PATH', 'Listen there: how a console inside the lab is reached'), hidden: true },
   },
   positional: { kind: 'tuple', parameters: [specArgument] },
@@ -60,17 +67,16 @@ async function serve(call: Call<ServeFlags>, spec: string): Promise<number> {
   const { names, tls } = await identityOf(call, input, place);
   const opened = await openConsole({
     input,
-    cloud: await cloudOf(input),
-    twins: flags.lab === true,
+    ...(await behindOf(call, input, await cloudOf(input))),
     listen: flags.socket === undefined ? place : { socket: flags.socket },
     isOurs: names.isOurs,
     ...(tls === undefined ? {} : { tls }),
     script: await world.files.read(join(dirname(world.program.at(-1) ?? ''), 'console.js')),
     version: await world.version(),
     on: {
-      entered(role, from) {
-        world.stderr.write(letIn(role, from));
-        say(role);
+      entered(role, from, user) {
+        world.stderr.write(letIn(role, from, user));
+        if (user === undefined) say(role);
       },
       // What only looks can be ended at any moment; maintenance puts its things in order first.
       working: (isWorking) => void (isWorking ? world.interruptible() : world.endAtOnce(0)),
@@ -93,6 +99,29 @@ async function serve(call: Call<ServeFlags>, spec: string): Promise<number> {
   });
   await opened.close();
   return 0;
+}
+
+async function behindOf(
+  call: Call<ServeFlags>,
+  input: RunInput,
+  cloud: Cloud | undefined,
+): Promise<Pick<ConsoleOptions, 'cloud' | 'twins' | 'drilling' | 'checkPassword'>> {
+  const [{ TWIN_TOLERANCE }, { given }] = await Promise.all([
+    import('./drill-options.ts'),
+    import('../server/routes/cloud.ts'),
+  ]);
+  const twins = call.flags.lab === true;
+  const keystone = call.flags.keystone === true ? given(cloud) : undefined;
+  return {
+    cloud,
+    twins,
+    drilling: {
+      program: programOf(call),
+      tolerance: twins ? TWIN_TOLERANCE : 1,
+      image: async () => imageFor({}, input),
+    },
+    ...(keystone !== undefined && { checkPassword: async (password) => keystone.visitor(password) }),
+  };
 }
 
 const HOW = 'Each link lets one browser in, once; then a new one comes.';
@@ -155,6 +184,6 @@ async function identityOf({ flags, world }: Call<ServeFlags>, input: RunInput, p
 }
 
 /** Through the relay of a lab nobody has an address. */
-function letIn(role: AccessRole, from: string): string {
-  return `a browser${from === '' ? '' : ` at ${from}`} was let in, to ${role}\n`;
+function letIn(role: AccessRole, from: string, user: string | undefined): string {
+  return `${user === undefined ? 'a browser' : JSON.stringify(user)}${from === '' ? '' : ` at ${from}`} was let in, to ${role}\n`;
 }

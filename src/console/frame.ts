@@ -22,6 +22,7 @@ export interface Frame {
   readonly choose: (language: Language) => void;
   /** Absent: one may not make links for others. */
   readonly invite?: (() => void) | undefined;
+  readonly logOut: () => void;
   /** The link that was made last. */
   readonly link?: string | undefined;
 }
@@ -53,11 +54,16 @@ export function frame(view: Frame, screen: readonly Child[]): readonly Element[]
 }
 
 /** `isOld`: what is seen is not of now. */
-function bar({ now, name, language, choose, invite }: Frame, isOld: boolean): Element {
+function bar({ now, name, language, choose, invite, logOut }: Frame, isOld: boolean): Element {
   const { frame: say, locale } = TEXTS[language];
   const time = timeOf(now.at, locale);
   const link = (each: ScreenName): Element =>
-    h('a', { href: `#/${each}`, 'aria-current': each === name ? 'page' : undefined }, icon(each), say.screen[each]);
+    h(
+      'a',
+      { href: `#/${each}`, 'aria-current': each === name ? 'page' : undefined },
+      drawn(ICONS[each]),
+      say.screen[each],
+    );
   return h(
     'header',
     { class: 'bar' },
@@ -73,6 +79,7 @@ function bar({ now, name, language, choose, invite }: Frame, isOld: boolean): El
         h('span', { class: isOld ? 'pulse lost' : 'pulse', title: say.liveMeans(time) }, isOld ? time : say.live),
         invite !== undefined && h('button', { on: { click: invite } }, say.invite),
         languages(language, choose),
+        h('button', { class: 'exit', title: say.logOut, 'aria-label': say.logOut, on: { click: logOut } }, drawn(DOOR)),
       ),
     ),
   );
@@ -95,8 +102,10 @@ const ICONS: Readonly<Record<ScreenName, string>> = {
   proof: 'M5 20V10M12 20V4M19 20v-7',
 };
 
-function icon(name: ScreenName): Element {
-  return h('svg', { viewBox: '0 0 24 24', 'aria-hidden': 'true' }, h('path', { d: ICONS[name] }));
+const DOOR = 'M10 4H5v16h5M15 8l4 4-4 4M19 12H9';
+
+function drawn(path: string): Element {
+  return h('svg', { viewBox: '0 0 24 24', 'aria-hidden': 'true' }, h('path', { d: path }));
 }
 
 function logo({ cluster, twins }: Now, language: Language): Element {

@@ -3,10 +3,11 @@ import type { HostWork, InstanceAct } from '../model/operator-act.ts';
 import { ask, embedded, every, listen, now as clock, place, pressNearEnd, remembered } from './browser.ts';
 import type { Happened, RunLog } from './contract/happened.ts';
 import type { HostPast, Hosts } from './contract/hosts.ts';
-import type { Instance, Instances } from './contract/instances.ts';
+import type { Instance, Instances, Screen } from './contract/instances.ts';
 import type { MaintenancePlan, Waiting } from './contract/maintenance.ts';
 import type { Effect, Now } from './contract/now.ts';
 import type { Proof } from './contract/proof.ts';
+import type { DrillOffer, LastTask, Task } from './contract/task.ts';
 import { frame, SCREENS } from './frame.ts';
 import type { ScreenName } from './frame.ts';
 import { mapSection, paintMap } from './map.ts';
@@ -21,6 +22,8 @@ import { proofScreen, proofTiles } from './screens/proof.ts';
 import { safeScreen } from './screens/safe.ts';
 import type { Texts } from './texts/en.ts';
 import { serversScreen } from './screens/servers.ts';
+import { drillChoice, isUnderWay, repairButton, taskCard } from './screens/task.ts';
+import type { TaskView } from './screens/task.ts';
 import { languageOf, TEXTS } from './texts/languages.ts';
 import type { Language } from './texts/languages.ts';
 import { show } from './view.ts';
@@ -46,6 +49,10 @@ const page = {
   oldIsOff: false,
   happened: undefined as Happened | undefined,
   logs: new Map<string, RunLog>(),
+  task: null as Task | null,
+  /** The task that was seen under way here, until it is put away. */
+  watched: undefined as number | undefined,
+  offer: undefined as DrillOffer | undefined,
   /** The doctor reads logs. */
   isAsking: false,
   language: languageOf([remembered('language') ?? '', ...navigator.languages]),
@@ -81,8 +88,10 @@ function draw(): void {
     link: page.link,
     choose: speak,
     invite: page.mayAct ? () => void invite() : undefined,
+    logOut: () => void logOut(),
   };
-  show(app, frame(around, screen(name, texts)));
+  const task = page.task !== null && page.task.id === page.watched && taskCard(page.task, taskView(texts));
+  show(app, frame(around, [task, screen(name, texts)]));
   if (name === 'safe') paintMap(now, page.chosen?.element);
 }
 
@@ -90,7 +99,10 @@ function screen(name: ScreenName, texts: Texts): readonly Child[] {
   const { now, proof, chosen } = page;
   switch (name) {
     case 'safe':
-      return [...safeScreen(now, texts, proofTiles(proof, now.at, texts)), mapSection({ chosen, texts, choose })];
+      return [
+        ...safeScreen(now, texts, { proof: proofTiles(proof, now.at, texts), repair: repairButton(taskView(texts)) }),
+        mapSection({ chosen, texts, choose }),
+      ];
     case 'servers':
       return servers(texts);
     case 'instances':
@@ -98,8 +110,25 @@ function screen(name: ScreenName, texts: Texts): readonly Child[] {
     case 'happened':
       return happened(texts);
     case 'proof':
-      return proofScreen(proof, now.at, texts);
+      return proofScreen(proof, { now: now.at, choice: drillChoice(page.offer, taskView(texts)) }, texts);
   }
+}
+
+function taskView(texts: Texts): TaskView {
+  const { task, mayAct, now } = page;
+  return {
+    task,
+    mayAct,
+    twins: now.twins,
+    texts,
+    repair: () => void begin('repair', {}),
+    drill: (name) => void begin('drills', { name }),
+    answer(agreed) {
+      if (!agreed) page.watched = undefined;
+      void order('task/answer', { id: task?.id, agreed });
+    },
+    putAway: () => change({ watched: undefined }),
+  };
 }
 
 function servers(texts: Texts): readonly Child[] {
@@ -134,6 +163,7 @@ function instances(texts: Texts): readonly Child[] {
     texts,
     choose: (more) => change({ choice: { ...page.choice, ...more } }),
     act: (instance, act) => void actOn(instance, act),
+    askScreen: (instance) => void askScreen(instance),
   });
 }
 
@@ -148,6 +178,7 @@ function happened(texts: Texts): readonly Child[] {
     texts,
     open: (id) => void openLog(id),
     isAsking: page.isAsking,
+    repair: repairButton(taskView(texts)),
     askDoctor: page.mayAct ? () => void askDoctor() : undefined,
     choose: (chosen) => change({ filter: chosen, most: FEW_HAPPENINGS }),
     showMore: () => change({ most: most * 4 }),
@@ -157,10 +188,27 @@ function happened(texts: Texts): readonly Child[] {
 /** What the screen shows beside the state: asked when it is opened, and again with every state. */
 async function refresh(): Promise<void> {
   const name = screenNow();
+  await askTask();
+  if (name === 'proof') page.offer ??= await ask<DrillOffer>('drills');
   if (name === 'safe') await askCost();
   if (name === 'happened') page.happened = await ask<Happened>('happened');
   if (name === 'servers') page.hosts = await ask<Hosts>('hosts');
   if (name === 'instances') page.instances = catalogueOf(await ask<Instances>('instances'));
+}
+
+async function askTask(): Promise<void> {
+  const before = page.task;
+  ({ task: page.task } = await ask<LastTask>('task'));
+  if (page.task?.id !== before?.id && isUnderWay(page.task)) page.watched = page.task?.id;
+  if (isUnderWay(before) && !isUnderWay(page.task)) page.proof = await ask<Proof>('proof');
+}
+
+async function begin(path: string, wish: object): Promise<void> {
+  await attempt('did', async () => {
+    ({ task: page.task } = await ask<LastTask>(path, wish));
+    page.watched = page.task?.id;
+  });
+  window.scrollTo(0, 0);
 }
 
 function speak(language: Language): void {
@@ -179,6 +227,20 @@ async function actOn({ id }: Instance, act: InstanceAct): Promise<void> {
   change({ choice: done });
   await attempt('did', async () => void (await ask('instances/act', { id, act })));
   await attempt('asked', refresh);
+}
+
+async function askScreen({ id }: Instance): Promise<void> {
+  await attempt('did', async () => {
+    const { url } = await ask<Screen>('instances/screen', { id });
+    if (page.choice.open === id) page.choice = { ...page.choice, screen: url };
+  });
+}
+
+async function logOut(): Promise<void> {
+  await attempt('did', async () => {
+    await ask('log-out', {});
+    location.reload();
+  });
 }
 
 async function invite(): Promise<void> {
@@ -270,6 +332,7 @@ every(1000, () => {
   page.connection = 'lost';
   draw();
 });
+every(1000, () => void (isUnderWay(page.task) && page.connection === 'live' && attempt('asked', askTask)));
 every(PROOF_MS, () => void attempt('asked', async () => void (page.proof = await ask<Proof>('proof'))));
 pressNearEnd('.earlier');
 window.addEventListener('hashchange', () => {

@@ -1,13 +1,14 @@
 // What an operator does in the console, and the log of it names.
 
 /** `move`: live, to another host that the scheduler chooses; its users do not notice. */
-export const INSTANCE_ACTS = ['start', 'stop', 'restart', 'move'] as const;
+export const INSTANCE_ACTS = ['start', 'stop', 'restart', 'move', 'snapshot'] as const;
 export type InstanceAct = (typeof INSTANCE_ACTS)[number];
 
 /** `drain`: its instances move away and none are put there; `use`: it takes instances again. */
 const HOST_ACTS = ['drain', 'use'] as const;
 
-export const OPERATOR_ACTS = [...INSTANCE_ACTS, ...HOST_ACTS] as const;
+/** `screen`: somebody was given the way to the screen and keyboard of an instance. */
+export const OPERATOR_ACTS = [...INSTANCE_ACTS, 'screen', ...HOST_ACTS] as const;
 export type OperatorAct = (typeof OPERATOR_ACTS)[number];
 
 /** What is done with hosts one after the other. `leave`: out of use, until it is given back with `return`. */

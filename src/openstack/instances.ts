@@ -75,7 +75,7 @@ export async function projectNames(session: Session, signal?: AbortSignal): Prom
   return new Map(found.map(({ id, name }) => [id, name]));
 }
 
-const BODIES: Readonly<Record<InstanceAct, unknown>> = {
+const BODIES: Readonly<Record<Exclude<InstanceAct, 'snapshot'>, unknown>> = {
   start: { 'os-start': null },
   stop: { 'os-stop': null },
   restart: { reboot: { type: 'SOFT' } },
@@ -85,7 +85,26 @@ const BODIES: Readonly<Record<InstanceAct, unknown>> = {
 /** Resolves when Nova has taken it on; how far it is shows in `task`. */
 export async function actOnInstance(session: Session, id: string, act: InstanceAct): Promise<void> {
   const path = `/servers/${encodeURIComponent(id)}/action`;
-  await session.request('compute', { method: 'POST', path, version: VERSION, body: BODIES[act] });
+  const body = act === 'snapshot' ? await snapshotOf(session, id) : BODIES[act];
+  await session.request('compute', { method: 'POST', path, version: VERSION, body });
+}
+
+/** Nova writes an image of the administrator, and shares it with the project of the instance. */
+async function snapshotOf(session: Session, id: string): Promise<unknown> {
+  const { name } = await readInstance(session, id);
+  // Glance takes 255 characters.
+  return { createImage: { name: `snapshot of ${name.slice(0, 200).trim()}` } };
+}
+
+/** A page of noVNC with its screen and keyboard. Whoever has the address gets in, for 10 minutes unless Nova is told otherwise. */
+export async function screenOf(session: Session, id: string): Promise<string> {
+  const answer = await session.request<{ readonly remote_console: { readonly url: string } }>('compute', {
+    method: 'POST',
+    path: `/servers/${encodeURIComponent(id)}/remote-consoles`,
+    version: VERSION,
+    body: { remote_console: { protocol: 'vnc', type: 'novnc' } },
+  });
+  return answer.remote_console.url;
 }
 
 /** Notes something on an instance, as its owner sees it too; without a value the note goes. */

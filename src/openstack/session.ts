@@ -65,8 +65,9 @@ const DEADLINE_MS = 60_000;
 
 interface TokenBody {
   readonly token: {
-    readonly user: { readonly id: string };
+    readonly user: { readonly id: string; readonly name: string };
     readonly project: { readonly id: string };
+    readonly roles: readonly { readonly name: string }[];
     readonly catalog: readonly {
       readonly type: string;
       readonly endpoints: readonly { readonly interface: string; readonly region: string; readonly url: string }[];
@@ -79,19 +80,7 @@ export async function openSession(
   login: Login | CredentialLogin,
   signal?: AbortSignal,
 ): Promise<Session> {
-  const answer = await exchange(client, `identity ${login.url}`, {
-    method: 'POST',
-    url: `${login.url}/auth/tokens`,
-    headers: { 'content-type': 'application/json', accept: 'application/json' },
-    body: JSON.stringify({
-      auth: 'applicationCredential' in login ? credentialRequest(login) : passwordRequest(login),
-    }),
-    deadlineMs: DEADLINE_MS,
-    signal,
-  });
-  const token = answer.headers['x-subject-token'];
-  if (token === undefined) throw new Error(`identity ${login.url}: the answer has no token`);
-  const { token: content } = JSON.parse(answer.body) as TokenBody;
+  const { token, content } = await issueToken(client, login, signal);
   const roots = rootsOf(content, login);
   return {
     projectId: content.project.id,
@@ -118,6 +107,32 @@ export async function openSession(
       return (sent.body === '' ? undefined : JSON.parse(sent.body)) as T;
     },
   };
+}
+
+/** His name as Keystone writes it, and his roles in the project, with those that they imply. */
+export async function whoIs(
+  client: HttpClient,
+  login: Login,
+  signal?: AbortSignal,
+): Promise<{ readonly name: string; readonly roles: readonly string[] }> {
+  const { user, roles } = (await issueToken(client, login, signal)).content;
+  return { name: user.name, roles: roles.map(({ name }) => name) };
+}
+
+async function issueToken(client: HttpClient, login: Login | CredentialLogin, signal: AbortSignal | undefined) {
+  const answer = await exchange(client, `identity ${login.url}`, {
+    method: 'POST',
+    url: `${login.url}/auth/tokens`,
+    headers: { 'content-type': 'application/json', accept: 'application/json' },
+    body: JSON.stringify({
+      auth: 'applicationCredential' in login ? credentialRequest(login) : passwordRequest(login),
+    }),
+    deadlineMs: DEADLINE_MS,
+    signal,
+  });
+  const token = answer.headers['x-subject-token'];
+  if (token === undefined) throw new Error(`identity ${login.url}: the answer has no token`);
+  return { token, content: (JSON.parse(answer.body) as TokenBody).token };
 }
 
 async function exchange(client: HttpClient, what: string, request: HttpRequest): Promise<HttpAnswer> {

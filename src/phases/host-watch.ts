@@ -12,6 +12,8 @@ const SILENCE_MS = 4000;
 /** Between two questions whether it is there, and who holds the VIPs. */
 const THERE_MS = 2000;
 const RETRY_MS = 1000;
+/** A host is left alone for twice as long as a look took, up to this: looks that follow on each other keep a processor busy. */
+const REST_MS = 15_000;
 
 export interface HostView<T> {
   readonly host: string;
@@ -92,8 +94,8 @@ class FollowedHost<T> {
     const signal = AbortSignal.any([lost.signal, this.ended.signal]);
     try {
       await Promise.all([
-        this.again(THERE_MS, signal, async () => ({ addresses: await this.addresses(session, signal) })),
-        this.again(every, signal, async () => ({ seen: await look(session, signal) })),
+        this.again((took) => THERE_MS - took, signal, async () => ({ addresses: await this.addresses(session, signal) })),
+        this.again((took) => Math.max(every - took, Math.min(2 * took, REST_MS)), signal, async () => ({ seen: await look(session, signal) })),
       ]);
     } finally {
       lost.abort(interrupted());
@@ -101,7 +103,7 @@ class FollowedHost<T> {
   }
 
   private async again(
-    periodMs: number,
+    pauseMs: (tookMs: number) => number,
     signal: AbortSignal,
     ask: () => Promise<Pick<HostView<T>, 'addresses' | 'seen'>>,
   ): Promise<void> {
@@ -114,7 +116,7 @@ class FollowedHost<T> {
       const { away: _, ...view } = this.view;
       this.view = { ...view, ...answer };
       if (every === undefined) return;
-      await clock.sleep(Math.max(0, periodMs - (clock.monotonic() - started)), signal);
+      await clock.sleep(Math.max(0, pauseMs(clock.monotonic() - started)), signal);
     }
   }
 

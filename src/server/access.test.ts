@@ -35,3 +35,16 @@ it('lets nobody in from where ten wrong links came, for the rest of the minute',
   await clock.advance(60_000);
   expect(access.enter(link, 'there')).toMatchObject({ role: 'act' });
 });
+
+it('has Keystone asked ten times a minute for one who guesses, also when he asks all at once', async () => {
+  const access = new Access(fakeClock(), systemRandom);
+  let asked = 0;
+  const guess = async () => {
+    asked += 1;
+    return 'wrong' as const;
+  };
+  const right = async () => ({ role: 'act', name: 'ada' }) as const;
+  for (let turn = 0; turn < 12; turn += 1) expect(await access.enterAs('there', right)).toMatchObject({ role: 'act' });
+  const said = await Promise.all(Array.from({ length: 30 }, async () => access.enterAs('there', guess)));
+  expect([asked, said.filter((each) => each === 'too-many').length]).toEqual([10, 20]);
+});

@@ -1,5 +1,6 @@
 // Who may look at the console, and who may act. A link lets one browser in, once; from then on that browser has a session.
 // Links and sessions are 256 random bits; only their hashes are kept, in memory: when the console ends, all end.
+// Where the console was told so, a name and password that Keystone knows let in too.
 // Whoever guesses is refused for a while, whatever he says then.
 import { sha256Hex } from '../lib/hash.ts';
 import type { Clock, RandomBytes } from '../model/clock.ts';
@@ -9,17 +10,26 @@ export type AccessRole = (typeof ACCESS_ROLES)[number];
 
 export interface Visitor {
   readonly role: AccessRole;
-  /** For the log: the first characters of the session's hash. */
+  /** For the log: as Keystone knows him, or the first characters of the session's hash. */
   readonly name: string;
 }
 
 const HOUR_MS = 3_600_000;
 /** A day of work, and not the next one. */
 const SESSION_MS = 12 * HOUR_MS;
-/** Wrong links from one address, and from all, before nobody is let in for the rest of the minute. */
+/** Wrong links and passwords from one address, and from all, before nobody is let in for the rest of the minute. */
 const WRONG = { from: 10, all: 100, forMs: 60_000 };
 
 export type Entry = { readonly session: string; readonly role: AccessRole } | 'unknown' | 'too-many';
+
+export interface Password {
+  readonly user: string;
+  readonly domain: string;
+  readonly password: string;
+}
+
+/** `wrong`: or he has no role here. `silent`: Keystone does not answer. */
+export type PasswordTrouble = 'wrong' | 'silent';
 
 export class Access {
   readonly #clock: Clock;
@@ -42,24 +52,23 @@ export class Access {
 
   /** Uses a link up. */
   enter(link: string, from: string): Entry {
-    const now = this.#clock.monotonic();
-    if (now - this.#wrong.since >= WRONG.forMs) this.#wrong = { since: now, all: 0, from: new Map() };
-    const wrong = this.#wrong.from.get(from) ?? 0;
-    if (wrong >= WRONG.from || this.#wrong.all >= WRONG.all) return 'too-many';
+    const wasRight = this.#attempt(from);
+    if (wasRight === undefined) return 'too-many';
     const key = sha256Hex(link);
     const found = this.#links.get(key);
-    if (found === undefined || found.until <= now) {
-      this.#wrong.from.set(from, wrong + 1);
-      this.#wrong.all += 1;
-      return 'unknown';
-    }
+    if (found === undefined || found.until <= this.#clock.monotonic()) return 'unknown';
+    wasRight();
     this.#links.delete(key);
-    const session = this.#secret();
-    const hash = sha256Hex(session);
-    const visitor = { role: found.role, name: hash.slice(0, 8) };
-    for (const [old, { until }] of this.#sessions) if (until <= now) this.#sessions.delete(old);
-    this.#sessions.set(hash, { visitor, until: now + SESSION_MS });
-    return { session, role: found.role };
+    return this.#open(found.role);
+  }
+
+  /** `check` is not asked for who has guessed too often. */
+  async enterAs(from: string, check: () => Promise<Visitor | PasswordTrouble>): Promise<Entry | PasswordTrouble> {
+    const wasRight = this.#attempt(from);
+    if (wasRight === undefined) return 'too-many';
+    const found = await check();
+    if (found !== 'wrong') wasRight();
+    return typeof found === 'string' ? found : this.#open(found.role, found.name);
   }
 
   visitor(session: string): Visitor | undefined {
@@ -67,8 +76,31 @@ export class Access {
     return found === undefined || found.until <= this.#clock.monotonic() ? undefined : found.visitor;
   }
 
-  leave(session: string): void {
-    this.#sessions.delete(sha256Hex(session));
+  leave(visitor: Visitor): void {
+    for (const [hash, session] of this.#sessions) if (session.visitor === visitor) this.#sessions.delete(hash);
+  }
+
+  /** Counts as wrong until what it returns is called: many at once are no way round the limit. Undefined: too many. */
+  #attempt(from: string): (() => void) | undefined {
+    const now = this.#clock.monotonic();
+    if (now - this.#wrong.since >= WRONG.forMs) this.#wrong = { since: now, all: 0, from: new Map() };
+    const wrong = this.#wrong;
+    if ((wrong.from.get(from) ?? 0) >= WRONG.from || wrong.all >= WRONG.all) return undefined;
+    const count = (more: number): void => {
+      wrong.from.set(from, (wrong.from.get(from) ?? 0) + more);
+      wrong.all += more;
+    };
+    count(1);
+    return () => count(-1);
+  }
+
+  #open(role: AccessRole, name?: string): Entry {
+    const now = this.#clock.monotonic();
+    const session = this.#secret();
+    const hash = sha256Hex(session);
+    for (const [old, { until }] of this.#sessions) if (until <= now) this.#sessions.delete(old);
+    this.#sessions.set(hash, { visitor: { role, name: name ?? hash.slice(0, 8) }, until: now + SESSION_MS });
+    return { session, role };
   }
 
   #secret(): string {

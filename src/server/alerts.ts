@@ -1,14 +1,15 @@
-// The alerts of the cluster, from every host with an Alertmanager: what one of them knows is told, so any may be away. When none
+// The alerts of the cluster, from every host with monitoring: what one of them knows is told, so any may be away. When none
 // answers nothing is told but that, and since when.
 import type { Alerts } from '../console/contract/now.ts';
-import { ALERTMANAGER_PORT } from '../components/monitoring/prometheus.ts';
-import { monitorsOf } from '../phases/ask-monitoring.ts';
+import { ALERTMANAGER_PORT, PROMETHEUS_PORT } from '../components/monitoring/prometheus.ts';
+import { askMonitor, monitorsOf } from '../phases/ask-monitoring.ts';
 import { firingAlerts } from '../phases/firing-alerts.ts';
 import type { Firing, FiringAlert } from '../phases/firing-alerts.ts';
 import { watchHosts } from '../phases/host-watch.ts';
 import type { HostView } from '../phases/host-watch.ts';
 import type { RunInput } from '../phases/run.ts';
 import { transportTo } from '../phases/transport.ts';
+import { sh } from '../remote/shell.ts';
 import { publicContext } from './public-context.ts';
 
 /** Prometheus looks every 15 s. */
@@ -22,15 +23,19 @@ export interface AlertWatch {
 
 export function watchAlerts(input: RunInput): AlertWatch {
   const { cluster, clock } = input;
-  const monitors = new Map(monitorsOf(publicContext(cluster), ALERTMANAGER_PORT).map((each) => [each.host, each]));
+  const byHost = (port: number) => new Map(monitorsOf(publicContext(cluster), port).map((each) => [each.host, each]));
+  const [monitors, sources] = [byHost(ALERTMANAGER_PORT), byHost(PROMETHEUS_PORT)];
   if (monitors.size === 0) return { now: () => null, close: () => Promise.resolve() };
   const watch = watchHosts<Firing>({
     transport: transportTo(input),
     clock,
     hosts: [...monitors.keys()],
     async look(session, signal) {
-      const monitor = monitors.get(session.host);
-      return monitor === undefined ? { alerts: [] } : firingAlerts(session, monitor, signal);
+      const [monitor, source] = [monitors.get(session.host), sources.get(session.host)];
+      if (monitor === undefined || source === undefined) return { alerts: [] };
+      // An Alertmanager that nobody tells anything has no alerts either.
+      const ready = await askMonitor(session, sh`${`${source.url}/-/ready`}`, signal);
+      return 'why' in ready ? ready : firingAlerts(session, monitor, signal);
     },
     every: EVERY_MS,
   });

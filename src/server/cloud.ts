@@ -5,10 +5,12 @@ import { inOrder } from '../console/search.ts';
 import type { Clock } from '../model/clock.ts';
 import { HastackError } from '../model/error.ts';
 import type { InstanceAct } from '../model/operator-act.ts';
+import { httpClient } from '../net/http.ts';
 import { isStatus } from '../openstack/api-error.ts';
 import { listComputeHosts } from '../openstack/compute-hosts.ts';
 import type { ComputeHost } from '../openstack/compute-hosts.ts';
-import { actOnInstance, listInstances, projectNames } from '../openstack/instances.ts';
+import { actOnInstance, listInstances, projectNames, screenOf } from '../openstack/instances.ts';
+import { whoIs } from '../openstack/session.ts';
 import type { Session } from '../openstack/session.ts';
 import { cloudAccessOf } from '../phases/cloud-objects.ts';
 import type { CloudAccess } from '../phases/cloud-objects.ts';
@@ -16,6 +18,7 @@ import { identityWish, keptIdentity, NO_RENEWAL } from '../phases/identity.ts';
 import { KeptSession } from '../phases/kept-session.ts';
 import { observe } from '../phases/observation.ts';
 import type { RunInput } from '../phases/run.ts';
+import type { Password, PasswordTrouble, Visitor } from './access.ts';
 import { KeptAnswer } from './kept-answer.ts';
 
 export interface Machines {
@@ -58,17 +61,30 @@ export class Cloud {
   }
 
   async act(id: string, act: InstanceAct): Promise<void> {
-    try {
-      await this.loggedIn(async (session) => actOnInstance(session, id, act));
-    } catch (error) {
-      throw new HastackError({
-        code: isStatus(error, 400, 403, 404, 409) ? 'refused' : 'unreachable',
-        message: reasonOf(error),
-        hint: 'nothing was changed',
-        cause: error,
-      });
-    }
+    await this.#ordered(async (session) => actOnInstance(session, id, act));
     this.changed();
+  }
+
+  async screen(id: string): Promise<string> {
+    return this.#ordered(async (session) => screenOf(session, id));
+  }
+
+  /** By his roles in the project admin: an admin may act, a reader may look. His token is not kept. */
+  async visitor(given: Password): Promise<Visitor | PasswordTrouble> {
+    const { login, clock, trust, signal } = this.#access;
+    const client = httpClient({ clock, trust, connection: 'fresh' });
+    try {
+      const { name, roles } = await whoIs(client, { ...given, url: login.url, project: { name: 'admin' } }, signal);
+      const whole = given.domain.toLowerCase() === 'default' ? name : `${name}@${given.domain}`;
+      // It becomes one word in locks and notes on the hosts.
+      const shown = whole.replaceAll(/[\s\p{C}]/gu, '_');
+      if (roles.includes('admin')) return { name: shown, role: 'act' };
+      return roles.includes('reader') ? { name: shown, role: 'look' } : 'wrong';
+    } catch (error) {
+      return isStatus(error, 400, 401, 403, 404) ? 'wrong' : 'silent';
+    } finally {
+      await client.close();
+    }
   }
 
   /** Whoever asks next wants to see what was done. */
@@ -79,6 +95,19 @@ export class Cloud {
 
   async close(): Promise<void> {
     await this.#kept.close();
+  }
+
+  async #ordered<T>(order: (session: Session) => Promise<T>): Promise<T> {
+    try {
+      return await this.loggedIn(order);
+    } catch (error) {
+      throw new HastackError({
+        code: isStatus(error, 400, 403, 404, 409) ? 'refused' : 'unreachable',
+        message: reasonOf(error),
+        hint: 'nothing was changed',
+        cause: error,
+      });
+    }
   }
 
   async #askInstances(before: Instances | undefined): Promise<Instances> {

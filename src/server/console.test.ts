@@ -44,10 +44,13 @@ beforeAll(async () => {
   secrets = [...identity.secrets.values(), ...keys, login.password];
   api = await fakeCloud(4, ['ctl1', 'ctl2']);
   hosts = livingHosts(cluster, systemClock, state.root);
+  const cloud = new Cloud({ login: { ...login, url: api.url }, trust: {}, owner: 'campus', clock: systemClock });
   console = await openConsole({
     input: hosts.input,
-    cloud: new Cloud({ login: { ...login, url: api.url }, trust: {}, owner: 'campus', clock: systemClock }),
+    cloud,
     twins: false,
+    drilling: { program: ['false'], tolerance: 1, image: async () => undefined },
+    checkPassword: async (given) => cloud.visitor(given),
     listen: { address: '127.0.0.1', port: 0 },
     isOurs: (name) => name === '127.0.0.1',
     script: 'of the pages',
@@ -144,6 +147,32 @@ describe('a link', SLOW, () => {
     await guest.enter(path.replace(/.*=/, ''));
     expect((await guest.ask('/api/v1/now')).status).toBe(200);
     expect((await guest.ask('/api/v1/links', { method: 'POST', body })).status).toBe(403);
+  });
+});
+
+describe('a user of the cloud', SLOW, () => {
+  const invite = { method: 'POST', body: JSON.stringify({ role: 'look' }) };
+
+  it.each([
+    { user: 'ada', password: 'password of ada', looks: 200, acts: 200 },
+    { user: 'rea', password: 'password of rea', looks: 200, acts: 403 },
+    { user: 'heat', password: 'password of heat', looks: 401, acts: 401 },
+    { user: 'ada', password: 'guessed', looks: 401, acts: 401 },
+  ])('$user with "$password" may what his roles say', async ({ user, password, looks, acts }) => {
+    const browser = stranger();
+    expect((await browser.logIn(user, password)).text).not.toContain(password);
+    expect((await browser.ask('/api/v1/now')).status).toBe(looks);
+    expect((await browser.ask('/api/v1/links', invite)).status).toBe(acts);
+  });
+
+  it('hears nothing more when he has logged out', async () => {
+    const browser = stranger();
+    await browser.logIn('rea', 'password of rea');
+    const heard = browser.listen('/api/v1/events', () => false);
+    await browser.ask('/api/v1/now');
+    await browser.ask('/api/v1/log-out', { method: 'POST', body: '{}' });
+    expect(await heard).toContain('event: now');
+    expect((await browser.ask('/api/v1/now')).status).toBe(401);
   });
 });
 

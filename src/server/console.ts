@@ -8,6 +8,7 @@ import { MAP_STYLE, simulationMap } from '../render/simulation-map.ts';
 import { openWatchLog } from '../store/watch-log.ts';
 import { Access } from './access.ts';
 import type { AccessRole } from './access.ts';
+import { Background } from './background.ts';
 import type { Cloud } from './cloud.ts';
 import { Doctor } from './doctor.ts';
 import { Drains } from './drain.ts';
@@ -24,13 +25,16 @@ import { routesOf } from './routes/all.ts';
 import { assetsOf } from './scripts.ts';
 import { startServer } from './server.ts';
 import type { ServerOptions } from './server.ts';
+import { Tasks } from './tasks.ts';
+import type { Drilling } from './tasks.ts';
 
-export interface ConsoleOptions extends Pick<ServerOptions, 'listen' | 'tls' | 'isOurs'> {
+export interface ConsoleOptions extends Pick<ServerOptions, 'listen' | 'tls' | 'isOurs' | 'checkPassword'> {
   readonly input: RunInput;
   /** Undefined: there is no way to log in to the cloud from here. Closed with the console. */
   readonly cloud: Cloud | undefined;
   /** The hosts are twins. */
   readonly twins: boolean;
+  readonly drilling: Drilling;
   /** The script of the pages, as it was built. */
   readonly script: string;
   readonly version: string;
@@ -49,36 +53,29 @@ export interface Console {
 
 /** Rejects when nothing can be known of the cluster, or the address is taken. */
 export async function openConsole(options: ConsoleOptions): Promise<Console> {
-  const { input, cloud, twins, script, version, on } = options;
+  const { input, cloud, twins, drilling, script, version, on } = options;
   const stop = new AbortController();
   const signal = input.signal === undefined ? stop.signal : AbortSignal.any([input.signal, stop.signal]);
+  const within = { ...input, signal };
   const access = new Access(input.clock, input.random);
   const log = openWatchLog(input.stateRoot);
   const records = new Records(input.stateRoot);
-  const live = await lookAt({ input: { ...input, signal }, twins, log, failed: (error) => on.failed(error) });
-  const uses = new HostUses({ ...input, signal });
+  const live = await lookAt({ input: within, twins, log, failed: (error) => on.failed(error) });
+  const uses = new HostUses(within);
   const drains = cloud === undefined ? undefined : new Drains(cloud, input.clock);
-  const work = { input: { ...input, signal }, on: { ...on, working: together(on.working) } };
+  const background = new Background(on);
+  const work = { input: within, background };
   const maintenance = new Maintenance({ ...work, cloud });
   const replacing = new Replacing({ ...work, twins });
-  const hosts = new HostsDesk({ input: { ...input, signal }, live, uses, cloud, drains, maintenance, replacing });
+  const hosts = new HostsDesk({ input: within, live, uses, cloud, drains, maintenance, replacing });
   const close = async (): Promise<void> => {
     stop.abort(closed());
-    await Promise.all([live.ended, maintenance.ended(), replacing.ended(), cloud?.close(), uses.close()]);
+    await Promise.all([live.ended, background.ended(), cloud?.close(), uses.close()]);
   };
-  const routes = routesOf({
-    live,
-    access,
-    log,
-    records,
-    cloud,
-    drains,
-    hosts,
-    maintenance,
-    replacing,
-    doctor: new Doctor({ ...input, signal }),
-    now: () => new Date(input.clock.now()).toISOString(),
-  });
+  const desks = { hosts, maintenance, replacing, doctor: new Doctor(within) };
+  const tasks = new Tasks({ ...work, twins, drilling });
+  const now = (): string => new Date(input.clock.now()).toISOString();
+  const routes = routesOf({ ...desks, tasks, live, access, log, records, cloud, drains, now });
   const assets = assetsOf({ script, style: `${PAGE_STYLE}${MAP_STYLE}${CONSOLE}` });
   const server = await startServer({
     ...options,
@@ -96,15 +93,6 @@ export async function openConsole(options: ConsoleOptions): Promise<Console> {
     port: server.port,
     invite: (role) => access.invite(role),
     close: async () => void (await Promise.all([server.close(), close()])),
-  };
-}
-
-/** Of several things that run at once the last one to end counts. */
-function together(working: ConsoleOptions['on']['working']): (isWorking: boolean) => void {
-  let running = 0;
-  return (isWorking) => {
-    running += isWorking ? 1 : -1;
-    working?.(running > 0);
   };
 }
 

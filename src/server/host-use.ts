@@ -22,7 +22,9 @@ const SCRIPT: Script = {
     'echo "processors $(nproc)"',
     'echo "kernel $(uname -r)"',
     "sed -n 's/^MemTotal: */total /p; s/^MemAvailable: */available /p' /proc/meminfo",
-    "df -P -x tmpfs -x devtmpfs -x overlay -x squashfs -x efivarfs 2>/dev/null | sed '1d; s/^/disk /'",
+    // The root whatever it is made of; below /run are only files of others.
+    "df -P / | sed '1d; s/^/disk /'",
+    "df -P -x tmpfs -x devtmpfs -x overlay -x squashfs -x efivarfs 2>/dev/null | sed '1d; / \\/$/d; / \\/run\\//d; s/^/disk /'",
     // Left by `hastack maintenance`.
     sh`ls ${MARK_DIRECTORY} 2>/dev/null | sed -n ${`s/^${markName('drained', '')}/out /p`}`,
     "systemctl --failed --plain --no-legend --no-pager | sed 's/^/failed /'",

@@ -14,6 +14,7 @@ import { ensureIdentity, WHAT_IS_DUE } from '../phases/identity.ts';
 import { openSecrets } from '../store/secrets.ts';
 import { openStateDirectory } from '../store/state-directory.ts';
 import type { Now } from '../console/contract/now.ts';
+import { Background } from './background.ts';
 import { lookAt } from './live.ts';
 import { Maintenance } from './maintenance.ts';
 import { Records } from './records.ts';
@@ -41,16 +42,17 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 function console(signal?: AbortSignal) {
   const hosts = livingHosts(cluster, systemClock, root);
   const input = signal === undefined ? hosts.input : { ...hosts.input, signal };
-  return { hosts, maintenance: new Maintenance({ input, cloud: undefined, on }) };
+  const background = new Background(on);
+  return { hosts, background, maintenance: new Maintenance({ input, cloud: undefined, background }) };
 }
 
 it('says what it would do, then does it once, and its journal names the log-in', async () => {
-  const { maintenance } = console();
+  const { maintenance, background } = console();
   expect(await maintenance.plan(order)).toMatchObject({ hosts: [{ host: 'ctl1', refusal: null, lost: [] }] });
   expect(maintenance.task).toBeNull();
   maintenance.begin(order);
   expect(() => maintenance.begin(order)).toThrow('there is maintenance already');
-  await maintenance.ended();
+  await background.ended();
   expect(maintenance.task).toMatchObject({ now: null, trouble: null, by: '1a2b3c4d' });
   expect(maintenance.task?.steps.at(-1)).toMatchObject({ host: 'ctl1', step: 'in use again', ok: true });
   expect(working).toEqual([true, false]);
@@ -72,23 +74,23 @@ it('refuses what cannot be meant', async () => {
 
 it('stops in good order when the console ends', async () => {
   const stop = new AbortController();
-  const { hosts, maintenance } = console(stop.signal);
+  const { hosts, maintenance, background } = console(stop.signal);
   // It waits for this one to be well.
   hosts.ill.set('ctl2 memcached', 'it does not answer');
   maintenance.begin(order);
   while (maintenance.task?.now !== 'ctl1: the others are well') await systemClock.sleep(20);
   stop.abort(new HastackError({ code: 'interrupted', message: 'the console was closed', hint: 'again' }));
-  await maintenance.ended();
+  await background.ended();
   expect(maintenance.task?.trouble).toContain('the console was closed');
   expect(new Records(root).runs().map(({ result }) => result)).toContain('interrupted');
   const next = console();
   next.maintenance.begin(order);
-  await next.maintenance.ended();
+  await next.background.ended();
   expect(next.maintenance.task).toMatchObject({ trouble: null });
 });
 
 it('says of a server that is out of use who wanted that, and what its absence costs', async () => {
-  const { hosts, maintenance } = console();
+  const { hosts, maintenance, background } = console();
   const stop = new AbortController();
   const live = await lookAt({
     input: { ...hosts.input, signal: stop.signal },
@@ -102,7 +104,7 @@ it('says of a server that is out of use who wanted that, and what its absence co
   };
   const ctl3 = ({ hosts: [, , third] }: Now) => third;
   maintenance.begin({ ...order, work: 'leave', hosts: ['ctl3'] });
-  await maintenance.ended();
+  await background.ended();
   const since = expect.stringMatching(/^\d{4}-.*Z$/) as string;
   const by = expect.stringMatching(/^console-1a2b3c4d@/) as string;
   const still = await seen((now) => ctl3(now)?.outOfUse !== null && now.verdict !== 'asking');
@@ -112,7 +114,7 @@ it('says of a server that is out of use who wanted that, and what its absence co
   expect(ctl3(off)?.outOfUse).toEqual({ since, by, lost: [], needs: ['ctl1', 'ctl2'] });
   hosts.restore('ctl3');
   maintenance.begin({ ...order, work: 'return', hosts: ['ctl3'] });
-  await maintenance.ended();
+  await background.ended();
   await seen((now) => ctl3(now)?.outOfUse === null && now.verdict === 'safe');
   stop.abort(new Error('enough'));
   await live.ended;

@@ -3,11 +3,12 @@
 import type { MaintenancePlan, MaintenanceTask, Waiting } from '../console/contract/maintenance.ts';
 import { maintenanceFlow, planMaintenance, waitingFlow } from '../flows/maintenance.ts';
 import { requireHost } from '../flows/recover.ts';
-import { HastackError } from '../model/error.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { HostWork } from '../model/operator-act.ts';
 import type { CloudDesk } from '../operations/maintenance/moves.ts';
 import type { RunInput } from '../phases/run.ts';
+import { refused } from './background.ts';
+import type { Background } from './background.ts';
 import type { Cloud } from './cloud.ts';
 
 export interface Wish {
@@ -24,12 +25,7 @@ interface Order extends Wish {
 interface Options {
   readonly input: RunInput;
   readonly cloud: Cloud | undefined;
-  readonly on: {
-    /** Something has begun that should not be cut off, or has ended. */
-    working?(isWorking: boolean): void;
-    /** Told of bugs. */
-    failed(error: unknown): void;
-  };
+  readonly background: Background;
 }
 
 const TYPED: Readonly<Record<HostWork, string>> = {
@@ -42,7 +38,6 @@ const TYPED: Readonly<Record<HostWork, string>> = {
 export class Maintenance {
   readonly #options: Options;
   #task: MaintenanceTask | undefined;
-  #running: Promise<void> | undefined;
   #waiting: Promise<Waiting> | undefined;
 
   constructor(options: Options) {
@@ -69,21 +64,11 @@ export class Maintenance {
   /** Returns when it has begun. */
   begin(order: Order): void {
     this.#require(order);
-    if (this.#running !== undefined) throw refused('there is maintenance already', 'wait until it has ended');
-    const { input, on } = this.#options;
-    const { work, hosts, by } = order;
-    const at = new Date(input.clock.now()).toISOString();
-    this.#task = { work, hosts: [...hosts], at, by, steps: [], now: '', trouble: null };
-    on.working?.(true);
-    this.#running = this.#run(order).finally(() => {
-      this.#running = undefined;
-      on.working?.(false);
+    this.#options.background.begin({
+      what: 'there is maintenance',
+      run: async () => this.#run(order),
+      over: (trouble) => this.#change({ now: null, trouble }),
     });
-  }
-
-  /** Resolves when what ran has put its things in order; `input.signal` ends it. */
-  async ended(): Promise<void> {
-    await this.#running;
   }
 
   #require({ work, hosts }: Wish): void {
@@ -95,7 +80,9 @@ export class Maintenance {
   }
 
   async #run({ work, hosts, stopInstances, by }: Order): Promise<void> {
-    const { input, on } = this.#options;
+    const { input } = this.#options;
+    const at = new Date(input.clock.now()).toISOString();
+    this.#task = { work, hosts: [...hosts], at, by, steps: [], now: '', trouble: null };
     const run: RunInput = {
       ...input,
       command: 'maintenance',
@@ -103,14 +90,7 @@ export class Maintenance {
       user: `console-${by}`,
       emit: (event) => this.#hear(event),
     };
-    try {
-      await maintenanceFlow(run, { work, hosts, stopInstances, desk: this.#desk(), confirm: async () => undefined });
-      this.#change({ now: null });
-    } catch (error) {
-      if (!(error instanceof HastackError)) on.failed(error);
-      const trouble = error instanceof HastackError ? `${error.message}. ${error.hint}` : 'the console made a mistake';
-      this.#change({ now: null, trouble });
-    }
+    await maintenanceFlow(run, { work, hosts, stopInstances, desk: this.#desk(), confirm: async () => undefined });
   }
 
   #desk(): CloudDesk | undefined {
@@ -140,8 +120,4 @@ export class Maintenance {
       }),
     };
   }
-}
-
-function refused(message: string, hint: string): HastackError {
-  return new HastackError({ code: 'refused', message, hint });
 }

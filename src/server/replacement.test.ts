@@ -6,6 +6,7 @@ import { fakeClock } from '../lib/fake-clock.ts';
 import { systemRandom } from '../lib/system-random.ts';
 import { HastackError } from '../model/error.ts';
 import type { Replacement } from '../operations/replace/replace.ts';
+import { Background } from './background.ts';
 import { Replacing } from './replacement.ts';
 
 const change = { host: 'ctl3', resource: 'file:/etc/a', action: 'create', reason: 'missing' } as const;
@@ -37,27 +38,28 @@ function console({ twins = false, signal }: { readonly twins?: boolean; readonly
     random: systemRandom,
     emit,
   };
+  const background = new Background({
+    working: (isWorking) => void did.push(isWorking ? 'begins' : 'ends'),
+    failed(error) {
+      throw error;
+    },
+  });
   const replacing = new Replacing({
     input: signal === undefined ? input : { ...input, signal },
     twins,
-    on: {
-      working: (isWorking) => void did.push(isWorking ? 'begins' : 'ends'),
-      failed(error) {
-        throw error;
-      },
-    },
+    background,
     async flow(run, { confirm }) {
       await confirm(wanted);
       did.push(`${run.typed ?? ''} by ${run.user ?? ''}`);
       return {};
     },
   });
-  return { clock, did, replacing };
+  return { clock, did, replacing, background };
 }
 const yes = { host: 'ctl3', agreed: true, oldIsOff: true };
 
 it('shows what would be done, and does it when somebody agrees who knows that the old one is off', async () => {
-  const { did, replacing } = console();
+  const { did, replacing, background } = console();
   replacing.begin('ctl3', '1a2b3c4d');
   expect(replacing.known).toMatchObject({
     state: 'asks',
@@ -73,7 +75,7 @@ it('shows what would be done, and does it when somebody agrees who knows that th
   expect(() => replacing.begin('ctl1', '1a2b3c4d')).toThrow('ctl3 is being replaced already');
   expect(did).toEqual(['begins']);
   replacing.answer(yes);
-  await replacing.ended();
+  await background.ended();
   expect(replacing.known).toMatchObject({ state: 'done', trouble: null });
   expect(did).toEqual(['begins', 'host replace ctl3 by console-1a2b3c4d', 'ends']);
 });
@@ -85,7 +87,7 @@ it('changes nothing when somebody says no, when nobody answers, or when the cons
   ways[0].replacing.answer({ ...yes, agreed: false });
   await ways[1].clock.advance(16 * 60_000);
   stop.abort(new HastackError({ code: 'interrupted', message: 'the console was closed', hint: 'again' }));
-  await Promise.all(ways.map(async ({ replacing }) => replacing.ended()));
+  await Promise.all(ways.map(async ({ background }) => background.ended()));
   expect(ways.map(({ replacing }) => replacing.known?.state)).toEqual(['left', 'left', 'left']);
   expect(ways.map(({ replacing }) => replacing.known?.trouble)).toEqual([
     'nobody agreed. nothing was changed',
@@ -96,10 +98,10 @@ it('changes nothing when somebody says no, when nobody answers, or when the cons
 });
 
 it('does not ask whether the old one is off where there is one machine only', async () => {
-  const { replacing } = console({ twins: true });
+  const { replacing, background } = console({ twins: true });
   replacing.begin('ctl3', 'a');
   expect(replacing.known?.plan?.doubt).toBeNull();
   replacing.answer({ ...yes, oldIsOff: false });
-  await replacing.ended();
+  await background.ended();
   expect(replacing.known?.state).toBe('done');
 });

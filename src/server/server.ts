@@ -9,7 +9,7 @@ import { gzip } from 'node:zlib';
 import { HastackError } from '../model/error.ts';
 import type { ErrorCode } from '../model/error.ts';
 import { mayDo } from './access.ts';
-import type { Access, Visitor } from './access.ts';
+import type { Access, Password, PasswordTrouble, Visitor } from './access.ts';
 import { isForeign, refusalOf, REPORT_HEADERS, securityHeaders } from './guard.ts';
 import type { Asset } from './scripts.ts';
 import { enteredPage, LOG_IN_STYLE_HASH, logInPage } from './pages.ts';
@@ -33,6 +33,8 @@ export interface ServerOptions {
   /** Browsers may ask for it by this name or address. */
   readonly isOurs: (name: string) => boolean;
   readonly access: Access;
+  /** Absent: only links let in. */
+  readonly checkPassword?: (given: Password) => Promise<Visitor | PasswordTrouble>;
   readonly routes: readonly Route[];
   /** Script and style of the pages. */
   readonly assets: readonly Asset[];
@@ -41,8 +43,8 @@ export interface ServerOptions {
   /** The page of a drill's report: it brings its own style and script. */
   readonly report: (id: string) => string | undefined;
   readonly description: () => unknown;
-  /** Told when a link was used, and of errors that are bugs. */
-  readonly on: { entered(role: Visitor['role'], from: string): void; failed(error: unknown): void };
+  /** Told when somebody was let in, without a `user` by a link, and of errors that are bugs. */
+  readonly on: { entered(role: Visitor['role'], from: string, user?: string): void; failed(error: unknown): void };
 }
 
 export interface RunningServer {
@@ -125,7 +127,7 @@ class Answering {
       return this.#error(refusal.status, refusal.message, 'use the address that hastack printed');
     const path = this.#url.pathname;
     if (path === '/log-in') return this.#logIn();
-    const visitor = this.#options.access.visitor(this.#cookie() ?? '');
+    const visitor = this.#visitor();
     if (visitor === undefined) {
       if (path.startsWith('/api/')) return this.#error(401, 'log in first', 'open the link that hastack printed');
       return this.#logInPage(401);
@@ -135,15 +137,18 @@ class Answering {
   }
 
   async #logIn(): Promise<void> {
-    const { access, on } = this.#options;
+    const { access, checkPassword, on } = this.#options;
     const from = this.#request.socket.remoteAddress ?? '';
-    const body = this.#request.method === 'POST' ? await this.#body() : undefined;
-    const token = body === undefined ? this.#url.searchParams.get('token') : new URLSearchParams(body).get('token');
-    if (token === null) return this.#logInPage(200);
+    const form = new URLSearchParams(this.#request.method === 'POST' ? await this.#body() : '');
+    const token = form.get('token') ?? this.#url.searchParams.get('token');
+    const given = passwordIn(form);
+    let entry;
     // Whoever has only the text of a link pastes all of it.
-    const entry = access.enter(token.trim().replace(/^.*token=/, ''), from);
-    if (typeof entry === 'string') return this.#logInPage(entry === 'too-many' ? 429 : 403, entry);
-    on.entered(entry.role, from);
+    if (token !== null) entry = access.enter(token.trim().replace(/^.*token=/, ''), from);
+    else if (given === undefined || checkPassword === undefined) return this.#logInPage(200);
+    else entry = await access.enterAs(from, async () => checkPassword(given));
+    if (typeof entry === 'string') return this.#logInPage(TURNED_AWAY[entry], entry);
+    on.entered(entry.role, from, token === null ? access.visitor(entry.session)?.name : undefined);
     const secure = this.#options.tls === undefined ? '' : '; Secure';
     const cookie = `${this.#cookieName()}=${entry.session}; Path=/; HttpOnly; SameSite=Strict${secure}`;
     return this.#send(200, { type: HTML, text: enteredPage(), headers: { 'set-cookie': cookie } });
@@ -180,13 +185,15 @@ class Answering {
     const close = open((event, data) => {
       // Who does not read for long is let go: his browser comes back by itself.
       if (this.#response.writableLength > 8 * 1024 * 1024) this.#response.destroy();
+      else if (this.#visitor() === undefined) this.#response.destroy();
       else this.#response.write(`event: ${event}\ndata: ${data}\n\n`);
     });
     this.#response.once('close', close);
   }
 
   async #logInPage(status: number, trouble?: LogInTrouble): Promise<void> {
-    const text = logInPage(this.#request.headers['accept-language'], trouble);
+    const passwords = this.#options.checkPassword !== undefined;
+    const text = logInPage(this.#request.headers['accept-language'], { trouble, passwords });
     return this.#send(status, { type: HTML, text, headers: securityHeaders([LOG_IN_STYLE_HASH]) });
   }
 
@@ -230,10 +237,10 @@ class Answering {
     return `hastack-${port}`;
   }
 
-  #cookie(): string | undefined {
+  #visitor(): Visitor | undefined {
     const start = `${this.#cookieName()}=`;
     const all = (this.#request.headers.cookie ?? '').split(/; */);
-    return all.find((each) => each.startsWith(start))?.slice(start.length);
+    return this.#options.access.visitor(all.find((each) => each.startsWith(start))?.slice(start.length) ?? '');
   }
 }
 
@@ -244,6 +251,8 @@ interface Content {
 }
 
 const HTML = 'text/html; charset=utf-8';
+
+const TURNED_AWAY: Readonly<Record<LogInTrouble, number>> = { unknown: 403, wrong: 403, 'too-many': 429, silent: 503 };
 
 const STATUS: Readonly<Record<ErrorCode, number>> = {
   usage: 400,
@@ -256,6 +265,11 @@ const STATUS: Readonly<Record<ErrorCode, number>> = {
   refused: 409,
   interrupted: 503,
 };
+
+function passwordIn(form: URLSearchParams): Password | undefined {
+  const [user, domain, password] = [form.get('user'), form.get('domain'), form.get('password')];
+  return user === null || password === null ? undefined : { user, domain: domain ?? 'Default', password };
+}
 
 function tooLarge(): HastackError {
   return new HastackError({ code: 'usage', message: 'that is too much text', hint: 'send less at once' });

@@ -5,7 +5,8 @@ import process from 'node:process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium } from '../support/chromium.ts';
 import type { Chromium } from '../support/chromium.ts';
-import { consoleWorld, says } from '../support/console-world.ts';
+import { says } from '../support/console-hands.ts';
+import { consoleWorld } from '../support/console-world.ts';
 import type { ConsoleWorld } from '../support/console-world.ts';
 import { LOW_CONTRAST } from '../support/contrast.ts';
 import { toldAlert } from '../support/told-alert.ts';
@@ -90,7 +91,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     hosts.alerts = [...told, { ...toldAlert('HostSilent', {}), fingerprint: 'own', annotations: { summary: MARKUP } }];
     await until(says(MARKUP));
     hosts.alerts = undefined;
-    await until(says('Alertmanager does not answer on any server'));
+    await until(says('monitoring does not answer on any server'));
     expect(await page.evaluate(says('hastack host power on ctl3'))).toBe(false);
     await picture('alerts-unknown');
     hosts.alerts = [];
@@ -202,7 +203,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await go('servers');
     await press('Give back');
     await until(says('Give back: ctl3'));
-    await until(`!${says('When it is on again, give it back.')}`);
+    await until(`!(${says('When it is on again, give it back.')})`);
   });
 
   // What is asked before a server is replaced: src/server/replacement.test.ts. These hosts have no data of Ceph to read.
@@ -233,6 +234,43 @@ describe.skipIf(!hasChromium)('the console', () => {
     );
     await go('happened');
     await until(says('=1+1 was stopped'));
+  });
+
+  it('takes a snapshot, and leads to the screen of an instance', async () => {
+    await go('instances');
+    await press('desktop-3');
+    await press('Screen');
+    await until(`document.querySelector('.open a')?.href.startsWith('https://cloud.example.org:6080/') === true`);
+    await picture('instance');
+    await press('Snapshot');
+    await press('Do it');
+    await go('happened');
+    await until(says('A snapshot of desktop-3 was begun'));
+    await until(says('The screen of desktop-3 was opened'));
+  });
+
+  it('says what a drill would do to real servers, and leaves it', async () => {
+    await go('proof');
+    await world.choose('main select', 'haproxy-killed');
+    await press('Run it …');
+    await until(says('These are the real servers'));
+    await picture('drill');
+    await press('Leave it');
+    await until(`!(${says('Drill: ')})`);
+  });
+
+  it('lets out, and in again by a password and by a link that is pasted', async () => {
+    const door = async (fields: Readonly<Record<string, string>>): Promise<void> => {
+      await page.click('.exit');
+      await until(`document.querySelector('body.door form') !== null`);
+      await picture('log-in');
+      await world.send(fields);
+      await until(`document.querySelector('nav') !== null`);
+    };
+    await door({ user: 'rea', password: 'password of rea' });
+    expect(await page.evaluate(`document.body.innerText.includes('Invite')`)).toBe(false);
+    await door({ token: world.console.invite('act') });
+    expect(await page.evaluate(`document.body.innerText.includes('Invite')`)).toBe(true);
   });
 
   it('asks nobody but its server and throws nothing', () => {

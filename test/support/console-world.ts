@@ -20,19 +20,16 @@ import { checkSpec } from '../../src/spec/check.ts';
 import { openSecrets } from '../../src/store/secrets.ts';
 import { openStateDirectory } from '../../src/store/state-directory.ts';
 import { Chromium } from './chromium.ts';
+import { handsOn } from './console-hands.ts';
+import type { Hands } from './console-hands.ts';
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');
-const SHOWN = `document.querySelector('main')?.innerText.slice(0, 2000)`;
 
-export interface ConsoleWorld {
+export interface ConsoleWorld extends Hands {
   readonly hosts: LivingHosts;
   readonly api: FakeCloud;
   readonly console: Console;
   readonly page: Chromium;
-  /** Milliseconds until the page says so. */
-  readonly until: (expression: string) => Promise<number>;
-  readonly go: (screen: string) => Promise<void>;
-  readonly press: (text: string) => Promise<void>;
   close(): Promise<void>;
 }
 
@@ -48,10 +45,13 @@ export async function consoleWorld(wanted: {
   const computes = cluster.hosts.filter(({ roles }) => roles.includes('compute')).map(({ name }) => name);
   const api = await fakeCloud(wanted.instances, computes);
   const login = { url: api.url, user: 'admin', password: 'secret', project: { name: 'admin' } };
+  const cloud = new Cloud({ login, trust: {}, owner: 'cloud', clock: systemClock });
   const console = await openConsole({
     input: hosts.input,
-    cloud: new Cloud({ login, trust: {}, owner: 'cloud', clock: systemClock }),
+    cloud,
     twins: false,
+    drilling: { program: ['false'], tolerance: 1, image: async () => undefined },
+    checkPassword: async (given) => cloud.visitor(given),
     listen: { address: '127.0.0.1', port: 0 },
     isOurs: (name) => name === '127.0.0.1',
     script: await pageScript(),
@@ -64,33 +64,15 @@ export async function consoleWorld(wanted: {
     },
   });
   const page = await Chromium.open();
-  const until = async (expression: string): Promise<number> => {
-    const began = performance.now();
-    // Counted, not timed: on a busy machine all of it may stand still for a while.
-    for (let tries = 0; (await page.evaluate(expression)) !== true; tries += 1) {
-      if (tries > 1200) throw new Error(`never: ${expression}\n${String(await page.evaluate(SHOWN))}`);
-      await systemClock.sleep(50);
-    }
-    return performance.now() - began;
-  };
+  const hands = handsOn(page);
   await page.goto(`http://127.0.0.1:${console.port}/log-in?token=${console.invite('act')}`);
-  await until(`document.querySelector('main h1') !== null`);
+  await hands.until(`document.querySelector('main h1') !== null`);
   return {
     hosts,
     api,
     console,
     page,
-    until,
-    async go(screen) {
-      await page.evaluate(`location.hash = '#/${screen}'`);
-      await until(`document.querySelector('nav [aria-current]')?.hash === '#/${screen}'`);
-      await until(`document.querySelector('main h1') !== null`);
-    },
-    async press(text) {
-      const button = `[...document.querySelectorAll('button')].find((each) => each.innerText === ${JSON.stringify(text)})`;
-      await until(`${button}?.disabled === false`);
-      await page.evaluate(`${button}.click()`);
-    },
+    ...hands,
     async close() {
       await page.close();
       await console.close();
@@ -98,11 +80,6 @@ export async function consoleWorld(wanted: {
       rmSync(folder, { recursive: true, force: true });
     },
   };
-}
-
-/** An expression for `until`. */
-export function says(text: string): string {
-  return `document.querySelector('main').innerText.includes(${JSON.stringify(text)})`;
 }
 
 /** As scripts/bundle.mjs makes it. */

@@ -25,3 +25,8 @@ export const Instances = z.object({
 export type Instances = z.infer<typeof Instances>;
 
 export const ActOnInstance = z.strictObject({ id: z.string().max(100), act: z.enum(INSTANCE_ACTS) });
+
+export const InstanceId = z.strictObject({ id: z.string().max(100) });
+
+export const Screen = z.object({ url: z.url({ protocol: /^https?$/ }).describe('Lets anybody in, for some minutes') });
+export type Screen = z.infer<typeof Screen>;

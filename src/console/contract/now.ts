@@ -58,7 +58,7 @@ export const Alert = z.object({
 export type Alert = z.infer<typeof Alert>;
 
 const Alerts = z.object({
-  state: z.enum(['known', 'asking', 'silent']).describe('silent: no Alertmanager answers, so nobody here knows'),
+  state: z.enum(['known', 'asking', 'silent']).describe('silent: monitoring answers nowhere, so nobody here knows'),
   since: time.nullable().describe('Since when none answers'),
   why: z.string().nullable().describe('Why none does'),
   firing: z.array(Alert).describe('Neither silenced nor explained by another one; the severe ones first'),

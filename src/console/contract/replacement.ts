@@ -1,5 +1,6 @@
 // A new machine in the place of a lost server: what that would do, whether somebody agrees, and how far it is.
 import { z } from 'zod';
+import { JobProgress } from './job.ts';
 
 export const ReplaceAnswer = z.strictObject({
   host: z.string().max(100),
@@ -7,13 +8,8 @@ export const ReplaceAnswer = z.strictObject({
   oldIsOff: z.boolean().optional().describe('The old machine is off and will not come back: somebody has made sure'),
 });
 
-export const Replacement = z.object({
+export const Replacement = JobProgress.extend({
   host: z.string(),
-  at: z.string().describe('When it was asked for, ISO 8601'),
-  by: z.string().describe('The name of the session in which it was asked for'),
-  state: z
-    .enum(['looks', 'asks', 'works', 'done', 'left'])
-    .describe('looks: it finds out what would be done. asks: it waits for an answer. left: it was not done.'),
   plan: z
     .object({
       steps: z.array(z.string()).describe('What the others do before: `ctl1: forget ctl3 in RabbitMQ`'),
@@ -23,7 +19,5 @@ export const Replacement = z.object({
       changes: z.number(),
     })
     .nullable(),
-  said: z.array(z.string()).describe('The newest lines of its journal, the newest last'),
-  trouble: z.string().nullable().describe('Why it was not done'),
 });
 export type Replacement = z.infer<typeof Replacement>;

@@ -1,4 +1,4 @@
-// What monitoring says now, on the first screen: each alert with what users notice and what to do. When Alertmanager does not
+// What monitoring says now, on the first screen: each alert with what users notice and what to do. When it does not
 // answer that is said, and nothing from before is shown.
 import type { Alert, Now } from '../contract/now.ts';
 import { marked } from '../marked.ts';

@@ -24,6 +24,8 @@ export interface HappenedView {
   /** Has the doctor read the logs; absent: one may not. */
   readonly askDoctor: (() => void) | undefined;
   readonly isAsking: boolean;
+  /** The button, for failures that go on. */
+  readonly repair: Child;
   readonly texts: Texts;
 }
 
@@ -97,7 +99,7 @@ function entry(episode: Episode, view: HappenedView): Element {
     'li',
     { key: `${first.kind} ${episode.at} ${nameOf(first)}`, class: toneOf(first) },
     h('time', { datetime: episode.at }, timeOf(episode.at, texts.locale)),
-    first.kind === 'run' ? run(first, view) : first.kind === 'found' ? found(first, texts) : seen(first, rest, texts),
+    first.kind === 'run' ? run(first, view) : first.kind === 'found' ? found(first, texts) : seen(first, rest, view),
   );
 }
 
@@ -130,7 +132,7 @@ function toneOf(happening: Happening): string {
   return { lost: 'bad', away: 'bad', ill: 'mind', address: '', act: '' }[happening.kind];
 }
 
-function seen(first: Happening, rest: readonly Happening[], texts: Texts): Element {
+function seen(first: Happening, rest: readonly Happening[], { texts, repair }: HappenedView): Element {
   const SHOWN = 6;
   const { happened: say } = texts;
   const remedy = [first, ...rest]
@@ -151,7 +153,14 @@ function seen(first: Happening, rest: readonly Happening[], texts: Texts): Eleme
         rest.length > SHOWN && h('li', {}, say.more(rest.length - SHOWN)),
       ),
     remedy !== undefined && h('p', { class: 'small remedy' }, h('b', {}, say.doctor.remedy), ' ', marked(remedy)),
+    [first, ...rest].some(wantsRepair) && repair,
   );
+}
+
+function wantsRepair(happening: Happening): boolean {
+  if (happening.until !== null || happening.unseen) return false;
+  if (happening.kind === 'alert') return happening.remedy?.includes('hastack recover') === true;
+  return happening.kind === 'ill' || happening.kind === 'lost';
 }
 
 function sentence(happening: Happening, texts: Texts): string {

@@ -17,6 +17,8 @@ export interface Choice {
   readonly open?: string | undefined;
   /** What would be done with it, before it is confirmed. */
   readonly act?: InstanceAct | undefined;
+  /** The address of its screen, once it was asked for. */
+  readonly screen?: string | undefined;
 }
 
 /** More than a screen holds; the next ones come when somebody scrolls to the end (browser.ts). */
@@ -30,6 +32,7 @@ export interface InstancesView {
   readonly mayAct: boolean;
   readonly choose: (change: Partial<Choice>) => void;
   readonly act: (instance: Instance, act: InstanceAct) => void;
+  readonly askScreen: (instance: Instance) => void;
   readonly texts: Texts;
 }
 
@@ -136,7 +139,7 @@ function rows(instance: Instance, view: InstancesView): readonly Child[] {
           {
             class: 'plain',
             'aria-expanded': String(isOpen),
-            on: { click: () => choose({ open: isOpen ? undefined : id, act: undefined }) },
+            on: { click: () => choose({ open: isOpen ? undefined : id, act: undefined, screen: undefined }) },
           },
           name,
         ),
@@ -153,11 +156,12 @@ function rows(instance: Instance, view: InstancesView): readonly Child[] {
 
 function possible(instance: Instance): readonly InstanceAct[] {
   const group = groupOf(instance);
-  if (group === 'runs') return ['stop', 'restart', 'move'];
-  return group === 'stopped' ? ['start'] : [];
+  if (group === 'runs') return ['stop', 'restart', 'move', 'snapshot'];
+  return group === 'stopped' ? ['start', 'snapshot'] : [];
 }
 
-function acts(instance: Instance, { choice, choose, act, mayAct, texts }: InstancesView): Element {
+function acts(instance: Instance, view: InstancesView): Element {
+  const { choice, choose, act, mayAct, texts } = view;
   const { instances: say } = texts;
   const chosen = choice.act;
   if (chosen !== undefined) {
@@ -175,7 +179,16 @@ function acts(instance: Instance, { choice, choose, act, mayAct, texts }: Instan
     possible(instance).map((each) =>
       h('button', { key: each, disabled: !mayAct, on: { click: () => choose({ act: each }) } }, say.acts[each]),
     ),
+    groupOf(instance) === 'runs' && screen(instance, view),
     !mayAct && h('p', { class: 'small soft' }, say.lookOnly),
     h('p', { class: 'small soft' }, `${instance.flavor} · ${instance.id}`),
   );
+}
+
+/** A window that a page opens by itself, after it has waited for Nova, browsers take for an advertisement. */
+function screen(instance: Instance, { choice, mayAct, askScreen, texts }: InstancesView): Element {
+  const { instances: say } = texts;
+  if (choice.screen !== undefined)
+    return h('a', { key: 'link', href: choice.screen, target: '_blank', rel: 'noreferrer' }, say.openScreen);
+  return h('button', { key: 'screen', disabled: !mayAct, on: { click: () => askScreen(instance) } }, say.screen);
 }

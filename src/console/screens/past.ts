@@ -67,7 +67,9 @@ function drawn(points: HostPast['series'][number]['points'], end: number): strin
     .map(([at, share], index) => {
       const before = points[index - 1]?.[0] ?? Number.NEGATIVE_INFINITY;
       const x = ((at - begin) / (DAYS * DAY)) * 300;
-      return `${at - before > GAP ? 'M' : 'L'}${x.toFixed(1)} ${(50 - share * 50).toFixed(1)}`;
+      const point = `${x.toFixed(1)} ${(50 - share * 50).toFixed(1)}`;
+      // A point that is alone is a line too, of no length.
+      return at - before > GAP ? `M${point}h0` : `L${point}`;
     })
     .join('');
 }

@@ -8,11 +8,17 @@ import type { Child, Element } from '../view.ts';
 
 const DAY_OLD = { backup: 1, restore: 35, drill: 90 };
 
-export function proofScreen(proof: Proof, now: string, texts: Texts): readonly Child[] {
+/** `choice`: of a drill to make now. */
+export function proofScreen(
+  proof: Proof,
+  { now, choice }: { readonly now: string; readonly choice: Child },
+  texts: Texts,
+): readonly Child[] {
   const { proof: say } = texts;
   return [
     h('section', { key: 'title' }, h('h1', {}, say.title)),
     proofTiles(proof, now, texts),
+    choice,
     h(
       'section',
       { key: 'drills', class: 'drills' },

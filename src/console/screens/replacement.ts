@@ -1,11 +1,10 @@
 // A lost server and the new machine in its place, on the screen "Servers": the offer, what would be done before anybody agrees, and
 // how far it is.
 import type { Replacement } from '../contract/replacement.ts';
-import { marked } from '../marked.ts';
 import type { Texts } from '../texts/en.ts';
-import { timeOf } from '../time.ts';
 import { h } from '../view.ts';
 import type { Element } from '../view.ts';
+import { isUnderWay, jobCard } from './task.ts';
 
 export interface ReplacementView {
   readonly mayAct: boolean;
@@ -24,30 +23,19 @@ export function replacementOffer(
   { mayAct, replace, texts }: ReplacementView,
 ): Element {
   const { replacement: say } = texts;
-  const runs = known !== null && ['looks', 'asks', 'works'].includes(known.state);
   return h(
     'div',
     { class: 'plan', key: 'replacement' },
     h('p', { class: 'small soft' }, say.offer),
-    h('button', { disabled: !mayAct || runs, on: { click: () => replace(name) } }, say.act),
+    h('button', { disabled: !mayAct || isUnderWay(known), on: { click: () => replace(name) } }, say.act),
   );
 }
 
-const TONES = { looks: '', asks: 'mind', works: '', done: 'good', left: 'mind' } as const;
-
 export function replacementCard(known: Replacement, view: ReplacementView): Element {
-  const { host, at, by, state, plan, said, trouble } = known;
+  const { host, state, plan } = known;
   const { texts } = view;
-  const { replacement: say, happened, locale } = texts;
-  return h(
-    'section',
-    { class: 'card task', key: 'replacing', role: 'status' },
-    h('p', {}, h('b', {}, say.title(host)), ' ', h('span', { class: `chip ${TONES[state]}` }, say.states[state])),
-    h('p', { class: 'small soft' }, `${timeOf(at, locale)} · ${happened.by(by)}`),
-    state === 'asks' && plan !== null && question(host, plan, view),
-    state === 'works' && said.length > 0 && h('pre', {}, said.join('\n')),
-    trouble !== null && h('p', { class: 'trouble' }, marked(trouble)),
-  );
+  const asked = state === 'asks' && plan !== null && question(host, plan, view);
+  return jobCard({ ...known, key: 'replacing', title: texts.replacement.title(host) }, texts, asked);
 }
 
 function question(

@@ -21,6 +21,8 @@ const TONES: Readonly<Record<Verdict, Tone>> = {
   silent: 'bad',
 };
 
+const BROKEN: readonly Verdict[] = ['part-lost', 'lost', 'no-address'];
+
 /** Drawn in a box of 24. */
 const SIGNS: Readonly<Record<Tone, string>> = {
   good: 'M12 3l7 3v5c0 4.8-3 8.3-7 10-4-1.700-7-5.200-7-10V6zM9 12l2.200 2.200L15.500 10',
@@ -29,11 +31,15 @@ const SIGNS: Readonly<Record<Tone, string>> = {
   mute: 'M12 3a9 9 0 100 18 9 9 0 000-18zM12 7v5l3 2',
 };
 
-/** `proof`: how old what was proved is. */
-export function safeScreen(now: Now, texts: Texts, proof: Element): readonly Child[] {
+/** `proof`: how old what was proved is. `repair`: the button, for when something is not well. */
+export function safeScreen(
+  now: Now,
+  texts: Texts,
+  { proof, repair }: { readonly proof: Element; readonly repair: Child },
+): readonly Child[] {
   const ill = now.hosts.filter(({ problems }) => problems.length > 0);
   return [
-    verdict(now, texts),
+    verdict(now, texts, (ill.length > 0 || BROKEN.includes(now.verdict)) && repair),
     alertsCard(now, texts),
     ...(ill.length === 0 ? [] : [illHosts(ill, texts)]),
     hosts(now, texts),
@@ -43,7 +49,7 @@ export function safeScreen(now: Now, texts: Texts, proof: Element): readonly Chi
   ];
 }
 
-function verdict(now: Now, texts: Texts): Element {
+function verdict(now: Now, texts: Texts, repair: Child): Element {
   const { title, lines } = verdictWords(now, texts);
   const tone = TONES[now.verdict];
   return h(
@@ -60,6 +66,7 @@ function verdict(now: Now, texts: Texts): Element {
       {},
       lines.map((line) => h('li', {}, line)),
     ),
+    repair,
   );
 }
 

@@ -4,10 +4,11 @@ const FRAME = `
 .skip{position:absolute;left:1rem;top:-4rem;background:var(--card);padding:.5rem 1rem;border-radius:0 0 8px 8px;z-index:3}.skip:focus{top:0}
 .bar{position:sticky;top:0;z-index:2;background:var(--card);border-bottom:1px solid var(--line)}
 .bar>div{max-width:76rem;margin:0 auto;padding:.55rem 1.5rem;display:flex;align-items:center;gap:1rem;min-height:3.5rem}
-.logo{display:flex;align-items:center;gap:.6rem;color:inherit;text-decoration:none}.logo svg{width:1.9rem;height:1.9rem;flex:none}
-.logo b{display:block;line-height:1.15}.logo span{display:block;font-size:.78rem;color:var(--soft);line-height:1.2}
+.logo{display:flex;align-items:center;gap:.6rem;color:inherit;text-decoration:none;min-width:0}.logo>span{min-width:0}.logo svg{width:1.9rem;height:1.9rem;flex:none}
+.logo b{display:block;overflow:hidden;text-overflow:ellipsis;white-space:nowrap;line-height:1.15}.logo span{display:block;font-size:.78rem;color:var(--soft);line-height:1.2}
 .bar nav{display:flex;gap:.25rem;margin:0 1rem}.bar nav a{display:flex;align-items:center;gap:.4rem;padding:.5rem .8rem;border-radius:9px;color:var(--soft);text-decoration:none;font-weight:600;white-space:nowrap}.bar nav a:hover{background:var(--hover)}.bar nav a[aria-current]{color:var(--ink);background:var(--mute-bg)}
-.bar nav svg{display:none;width:1.4rem;height:1.4rem;fill:none;stroke:currentcolor;stroke-width:2;stroke-linecap:round;stroke-linejoin:round}
+.bar nav svg,.exit svg{display:none;width:1.4rem;height:1.4rem;fill:none;stroke:currentcolor;stroke-width:2;stroke-linecap:round;stroke-linejoin:round}
+.exit svg{display:block;width:1.15rem;height:1.15rem}.right .exit{border-color:transparent;background:none;padding:.3rem;color:var(--soft)}
 .right{margin-left:auto;display:flex;align-items:center;gap:.75rem}
 .pulse{display:inline-flex;align-items:center;gap:.4rem;font-size:.85rem;color:var(--soft);white-space:nowrap}
 .pulse::before{content:"";width:.55rem;height:.55rem;border-radius:50%;background:var(--good)}.pulse.lost::before{background:var(--bad)}
@@ -24,6 +25,7 @@ const SAFE = `
 .verdict .sign svg{width:2rem;height:2rem;fill:none;stroke:currentcolor;stroke-width:2.2;stroke-linecap:round;stroke-linejoin:round}
 .verdict.good{background:var(--good-bg);border-color:var(--good-line)}.verdict.mind{background:var(--mind-bg);border-color:var(--mind-line)}.verdict.bad{background:var(--bad-bg);border-color:var(--bad-line)}
 .verdict.good :is(h1,.sign){color:var(--good)}.verdict.mind :is(h1,.sign){color:var(--mind)}.verdict.bad :is(h1,.sign){color:var(--bad)}
+.repair{justify-self:start}.verdict .repair{grid-column:2;margin-top:.5rem}
 .verdict ul{grid-column:2;display:grid;gap:.15rem}
 .hosts{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(100%,20.5rem),1fr));gap:.9rem}
 .host{display:grid;gap:.5rem;align-content:start;border-left:4px solid var(--line)}
@@ -46,16 +48,16 @@ pre{max-height:26rem;overflow-y:auto}
 `;
 
 const LISTS = `
-.finder{display:flex;gap:.75rem;flex-wrap:wrap;margin-bottom:.9rem}.finder input{flex:1 1 18rem;min-width:0}.finder .switch{margin-left:0;flex-wrap:wrap}
+.finder{display:flex;gap:.75rem;flex-wrap:wrap;margin-bottom:.9rem}.finder :is(input,select){flex:1 1 18rem;min-width:0}.finder .switch{margin-left:0;flex-wrap:wrap}
 .list{padding:0;overflow-x:auto}.list table{table-layout:fixed}.list th:first-child{width:32%}.servers th:first-child{width:23%}.list th{padding:.7rem 1rem}.list td{padding:.55rem 1rem}
-.plan{display:flex;gap:.5rem .7rem;flex-wrap:wrap;align-items:center}.plan p{flex-basis:100%}.sure{display:flex;gap:.6rem;align-items:start;flex-basis:100%}.sure input{min-height:0;margin-top:.25rem}.sure small{display:block}.list tr.open td{border-top:0;background:var(--mute-bg)}
+.plan{display:flex;gap:.5rem .7rem;flex-wrap:wrap;align-items:center}.plan :is(p,details){flex-basis:100%;min-width:0}main>:is(.task,.finder){margin-bottom:0}.sure{display:flex;gap:.6rem;align-items:start;flex-basis:100%}.sure input{min-height:0;margin-top:.25rem}.sure small{display:block}.list tr.open td{border-top:0;background:var(--mute-bg)}
 `;
 
 const SERVERS = `
 .gauge{display:block;font-size:.88rem;font-variant-numeric:tabular-nums}.gauge svg{display:block;width:100%;max-width:9rem;height:.35rem;margin-top:.25rem}.gauge .some{fill:var(--good)}.gauge .much{fill:var(--bad)}.servers .chip{margin-top:.25rem;display:block;width:fit-content}
 .updates,.task{margin-bottom:.9rem}.task{display:grid;gap:.4rem}.updates .rows{margin-bottom:.7rem}
 .steps{display:grid;gap:.15rem;font-size:.9rem}.steps li{padding-left:1.4rem;position:relative}.steps li::before{content:"…";position:absolute;left:.1rem;color:var(--soft)}.steps .done::before{content:"✓";color:var(--good)}.steps .broken::before{content:"✕";color:var(--bad)}.steps small{color:var(--soft)}
-.past{display:grid;gap:.4rem}.past h3{font-size:.9rem}.lines{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,17rem),1fr));gap:.8rem 1.5rem}.lines figure{margin:0}.lines svg{display:block;width:100%;height:3.2rem}.lines path{fill:none;vector-effect:non-scaling-stroke}.lines .frame{stroke:var(--line)}.lines .some{stroke:var(--blue);stroke-width:1.6}.lines .much{stroke:var(--bad);stroke-width:1.6}.lines figcaption{font-size:.82rem;color:var(--soft);margin-top:.25rem}.lines b{color:var(--ink)}
+.past{display:grid;gap:.4rem}.past h3{font-size:.9rem}.lines{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,17rem),1fr));gap:.8rem 1.5rem}.lines figure{margin:0}.lines svg{display:block;width:100%;height:3.2rem}.lines svg{overflow:visible}.lines path{fill:none;stroke-linecap:round;vector-effect:non-scaling-stroke}.lines .frame{stroke:var(--line)}.lines .some{stroke:var(--blue);stroke-width:1.6}.lines .much{stroke:var(--bad);stroke-width:1.6}.lines figcaption{font-size:.82rem;color:var(--soft);margin-top:.25rem}.lines b{color:var(--ink)}
 .details{display:grid;gap:.8rem}.details dl{display:grid;grid-template-columns:max-content minmax(0,1fr);gap:.2rem 1rem;font-size:.9rem}.details dt{color:var(--soft)}.details dd{overflow-wrap:anywhere}
 `;
 

@@ -42,7 +42,12 @@ export const EN = {
     field: 'Link',
     enter: 'Log in',
     unknown: 'That link was used already, or belongs to another console. The terminal shows a new one.',
-    'too-many': 'Too many wrong links came from there. Try again in a minute.',
+    'too-many': 'Too many wrong links or passwords came from there. Try again in a minute.',
+    user: 'User of the cloud',
+    password: 'Password',
+    domain: 'Domain',
+    wrong: 'Name or password is wrong, or that user has no role in the project admin.',
+    silent: 'Keystone does not answer, so no password can be checked. A link still works.',
   },
 
   frame: {
@@ -50,6 +55,7 @@ export const EN = {
     screens: 'Screens',
     language: 'Language',
     invite: 'Invite',
+    logOut: 'Log out',
     invited: 'This link lets one more browser in, to look, within 15 minutes:',
     twins: 'twins',
     twinsMean: 'The servers are twins on one machine',
@@ -87,7 +93,7 @@ export const EN = {
       'Either they are all off, or this machine cannot reach them. Whether the cloud works for its users is not known here.',
     away: (hosts: string) => `Away: ${hosts}.`,
     outOfUse: (hosts: string) => `Away on purpose: ${hosts}.`,
-    helps: 'What helps, in a terminal: hastack recover finds out why and repairs, after it has said what it would do.',
+    helps: 'What helps: a repair (hastack recover) finds out why, and says what it would do before it does it.',
   },
 
   hosts: {
@@ -136,7 +142,7 @@ export const EN = {
   alerts: {
     title: 'Alerts',
     none: 'No alert.',
-    silent: (time: string) => `Not known since ${time}: Alertmanager does not answer on any server.`,
+    silent: (time: string) => `Not known since ${time}: monitoring does not answer on any server.`,
     since: (time: string) => `since ${time}`,
     users: 'Users notice:',
     more: (count: number) => `${count} more`,
@@ -235,18 +241,30 @@ export const EN = {
     } as Readonly<Record<string, string>>,
   },
 
+  job: {
+    looks: 'finds out what to do',
+    asks: 'waits for an answer',
+    works: 'runs now',
+    done: 'done',
+    left: 'not done',
+  },
+
+  task: {
+    repair: 'Repair …',
+    which: 'Choose a drill',
+    drill: 'Run it …',
+    found: 'What was found',
+    real: 'These are the real servers: users may notice it.',
+    nothing: 'There was nothing to do: all is healthy.',
+    repaired: 'Repaired: all is healthy.',
+    passed: 'It passed, and all is healthy again. Its figures stand under Proof.',
+  },
+
   replacement: {
     offer:
       'Lost for good? A new machine can take its place: it has the same name and addresses, a plain Debian, and its ssh key is in the known hosts.',
     act: 'Replace it',
     title: (host: string) => `A new ${host}`,
-    states: {
-      looks: 'finds out what to do',
-      asks: 'waits for an answer',
-      works: 'runs now',
-      done: 'done',
-      left: 'not done',
-    },
     ask: (host: string) => `Put the new ${host} in the place of the old one?`,
     gets: (what: string, changes: number) => `The new one gets, in ${changes} changes: ${what}.`,
     off: (host: string) => `The old ${host} is off and will not come back: I have made sure.`,
@@ -265,13 +283,17 @@ export const EN = {
     size: (processors: number, gib: string) => `${processors} CPU, ${gib} GiB`,
     nowhere: 'on no server',
     more: 'Show more',
-    acts: { start: 'Start', stop: 'Stop', restart: 'Restart', move: 'Move' },
+    acts: { start: 'Start', stop: 'Stop', restart: 'Restart', move: 'Move', snapshot: 'Snapshot' },
+    screen: 'Screen',
+    openScreen: 'Open its screen in a new tab',
     asks: {
       start: (name: string) => `Start ${name}?`,
       stop: (name: string) => `Stop ${name}? Its users cannot reach it until somebody starts it.`,
       restart: (name: string) => `Restart ${name}? Its users cannot reach it for a minute or so.`,
       move: (name: string) =>
         `Move ${name} to another server while it runs? Nova chooses the server; its users should not notice.`,
+      snapshot: (name: string) =>
+        `Keep the disk of ${name} as an image? It may stand still for a moment. The image is the administrator's, and its project may use it.`,
     },
     yes: 'Do it',
     no: 'Leave it',
@@ -298,6 +320,8 @@ export const EN = {
       stop: (instance: string) => `${instance} was stopped`,
       restart: (instance: string) => `${instance} was restarted`,
       move: (instance: string) => `${instance} was moved to another server`,
+      snapshot: (instance: string) => `A snapshot of ${instance} was begun`,
+      screen: (instance: string) => `The screen of ${instance} was opened`,
       drain: (host: string) => `${host} was drained`,
       use: (host: string) => `${host} takes instances again`,
     },

@@ -45,7 +45,12 @@ export const KO: Texts = {
     field: '링크',
     enter: '로그인',
     unknown: '이미 사용했거나 다른 콘솔의 링크입니다. 새 링크는 터미널에 있습니다.',
-    'too-many': '잘못된 링크가 너무 많이 들어왔습니다. 1분 뒤에 다시 시도하세요.',
+    'too-many': '잘못된 링크나 비밀번호가 너무 많이 들어왔습니다. 1분 뒤에 다시 시도하세요.',
+    user: '클라우드 사용자',
+    password: '비밀번호',
+    domain: '도메인',
+    wrong: '이름이나 비밀번호가 틀렸거나, admin 프로젝트에 역할이 없는 사용자입니다.',
+    silent: 'Keystone이 응답하지 않아 비밀번호를 확인할 수 없습니다. 링크로는 로그인할 수 있습니다.',
   },
 
   frame: {
@@ -53,6 +58,7 @@ export const KO: Texts = {
     screens: '화면',
     language: '언어',
     invite: '초대',
+    logOut: '로그아웃',
     invited: '15분 안에 브라우저 하나가 보기 역할로 로그인할 수 있는 링크입니다:',
     twins: '트윈',
     twinsMean: '한 대의 컴퓨터에서 실행되는 트윈 서버입니다',
@@ -90,7 +96,7 @@ export const KO: Texts = {
       '모든 서버가 꺼졌거나, 이 컴퓨터에서 서버에 연결할 수 없습니다. 사용자에게 클라우드가 작동하는지는 여기서 알 수 없습니다.',
     away: (hosts) => `응답 없음: ${hosts}.`,
     outOfUse: (hosts) => `점검을 위해 꺼져 있음: ${hosts}.`,
-    helps: '터미널에서 hastack recover를 실행하면 원인을 찾아, 무엇을 할지 먼저 보여 주고 복구합니다.',
+    helps: '복구(hastack recover)를 실행하면 원인을 찾아, 무엇을 할지 먼저 보여 주고 복구합니다.',
   },
 
   hosts: {
@@ -139,7 +145,7 @@ export const KO: Texts = {
   alerts: {
     title: '경보',
     none: '경보가 없습니다.',
-    silent: (time) => `${time}부터 알 수 없음: 어느 서버에서도 Alertmanager가 응답하지 않습니다.`,
+    silent: (time) => `${time}부터 알 수 없음: 어느 서버에서도 모니터링이 응답하지 않습니다.`,
     since: (time) => `${time}부터`,
     users: '사용자가 느끼는 것:',
     more: (count) => `${count}건 더`,
@@ -231,18 +237,24 @@ export const KO: Texts = {
     },
   },
 
+  job: { looks: '할 일을 알아보는 중', asks: '답을 기다리는 중', works: '실행 중', done: '완료', left: '하지 않음' },
+
+  task: {
+    repair: '복구 …',
+    which: '훈련 선택',
+    drill: '훈련하기 …',
+    found: '발견한 것',
+    real: '실제 서버입니다. 사용자가 느낄 수 있습니다.',
+    nothing: '할 일이 없었습니다. 모두 정상입니다.',
+    repaired: '복구했습니다. 모두 정상입니다.',
+    passed: '통과했고 모두 다시 정상입니다. 수치는 증명 화면에 있습니다.',
+  },
+
   replacement: {
     offer:
       '완전히 잃었나요? 새 컴퓨터로 바꿀 수 있습니다. 같은 이름과 주소, 기본 Debian이 있어야 하고 ssh 키가 known_hosts에 있어야 합니다.',
     act: '서버 교체',
     title: (host) => `새 ${host}`,
-    states: {
-      looks: '할 일을 알아보는 중',
-      asks: '답을 기다리는 중',
-      works: '실행 중',
-      done: '완료',
-      left: '하지 않음',
-    },
     ask: (host) => `이전 ${host} 자리에 새 컴퓨터를 넣을까요?`,
     gets: (what, changes) => `새 컴퓨터에 설치되는 것 (변경 ${changes}건): ${what}.`,
     off: (host) => `이전 ${host}은(는) 꺼졌고 다시 켜지지 않습니다. 확인했습니다.`,
@@ -261,12 +273,16 @@ export const KO: Texts = {
     size: (processors, gib) => `CPU ${processors}개, ${gib} GiB`,
     nowhere: '서버 없음',
     more: '더 보기',
-    acts: { start: '시작', stop: '정지', restart: '재시작', move: '이동' },
+    acts: { start: '시작', stop: '정지', restart: '재시작', move: '이동', snapshot: '스냅샷' },
+    screen: '화면',
+    openScreen: '새 탭에서 화면 열기',
     asks: {
       start: (name) => `${name}을(를) 시작할까요?`,
       stop: (name) => `${name}을(를) 정지할까요? 다시 시작할 때까지 사용자가 접속할 수 없습니다.`,
       restart: (name) => `${name}을(를) 재시작할까요? 1분 정도 사용자가 접속할 수 없습니다.`,
       move: (name) => `실행 중인 ${name}을(를) 다른 서버로 옮길까요? 서버는 Nova가 고르며, 사용자는 느끼지 못합니다.`,
+      snapshot: (name) =>
+        `${name}의 디스크를 이미지로 저장할까요? 잠시 멈출 수 있습니다. 이미지는 관리자 소유이며 해당 프로젝트도 쓸 수 있습니다.`,
     },
     yes: '실행',
     no: '그대로 두기',
@@ -293,6 +309,8 @@ export const KO: Texts = {
       stop: (instance) => `${instance} 정지`,
       restart: (instance) => `${instance} 재시작`,
       move: (instance) => `${instance}을(를) 다른 서버로 이동`,
+      snapshot: (instance) => `${instance} 스냅샷 시작`,
+      screen: (instance) => `${instance} 화면 열기`,
       drain: (host) => `${host} 비우기`,
       use: (host) => `${host} 다시 사용`,
     },

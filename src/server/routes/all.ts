@@ -1,7 +1,7 @@
 // Every route of the API, in the order of its description.
 import { z } from 'zod';
 import { ACCESS_ROLES } from '../access.ts';
-import { route } from '../route.ts';
+import { NOTHING, route } from '../route.ts';
 import type { Route } from '../route.ts';
 import { actRoutes } from './acts.ts';
 import type { Behind } from './behind.ts';
@@ -10,6 +10,7 @@ import { maintenanceRoutes } from './maintenance.ts';
 import { recordRoutes } from './records.ts';
 import { replacementRoutes } from './replacement.ts';
 import { stateRoutes } from './state.ts';
+import { taskRoutes } from './tasks.ts';
 
 export function routesOf(behind: Behind): readonly Route[] {
   return [
@@ -19,7 +20,9 @@ export function routesOf(behind: Behind): readonly Route[] {
     ...actRoutes(behind),
     ...maintenanceRoutes(behind),
     ...replacementRoutes(behind),
+    ...taskRoutes(behind),
     linkRoute(behind),
+    logOutRoute(behind),
   ];
 }
 
@@ -35,5 +38,20 @@ function linkRoute({ access }: Behind): Route {
     input: z.strictObject({ role: z.enum(ACCESS_ROLES) }),
     answer: z.object({ path: z.string() }),
     handle: ({ role }) => ({ path: `/log-in?token=${access.invite(role, INVITED_MS)}` }),
+  });
+}
+
+function logOutRoute({ access }: Behind): Route {
+  return route({
+    method: 'POST',
+    path: '/api/v1/log-out',
+    role: 'look',
+    summary: 'Ends this log-in',
+    input: NOTHING,
+    answer: NOTHING,
+    handle(_, visitor) {
+      access.leave(visitor);
+      return {};
+    },
   });
 }

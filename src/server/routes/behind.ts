@@ -9,6 +9,7 @@ import type { Live } from '../live.ts';
 import type { Maintenance } from '../maintenance.ts';
 import type { Records } from '../records.ts';
 import type { Replacing } from '../replacement.ts';
+import type { Tasks } from '../tasks.ts';
 
 export interface Behind {
   readonly live: Live;
@@ -21,6 +22,7 @@ export interface Behind {
   readonly hosts: HostsDesk;
   readonly maintenance: Maintenance;
   readonly replacing: Replacing;
+  readonly tasks: Tasks;
   readonly doctor: Doctor;
   /** ISO 8601. */
   readonly now: () => string;

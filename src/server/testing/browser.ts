@@ -44,7 +44,15 @@ export class TestBrowser {
 
   /** Opens a link and keeps the cookie. */
   async enter(token: string): Promise<Answer> {
-    const answer = await this.ask(`/log-in?token=${token}`);
+    return this.#keep(await this.ask(`/log-in?token=${token}`));
+  }
+
+  async logIn(user: string, password: string): Promise<Answer> {
+    const body = new URLSearchParams({ user, password }).toString();
+    return this.#keep(await this.ask('/log-in', { method: 'POST', body }));
+  }
+
+  #keep(answer: Answer): Answer {
     const [cookie = ''] = [answer.headers['set-cookie'] ?? []].flat();
     if (cookie !== '') this.#cookie = cookie.split(';')[0] ?? '';
     return answer;

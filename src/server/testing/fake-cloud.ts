@@ -5,6 +5,13 @@ import type { IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 const PAGE = 1000;
+const SCREEN = 'https://cloud.example.org:6080/vnc_lite.html?path=%3Ftoken%3Dmade-up';
+/** Beside the administrator, whose password is any. Theirs is `password of NAME`. */
+const ROLES: Readonly<Record<string, readonly string[]>> = {
+  ada: ['admin', 'member', 'reader'],
+  rea: ['reader'],
+  heat: ['heat_stack_user'],
+};
 
 interface FakeInstance {
   readonly id: string;
@@ -74,12 +81,13 @@ interface Question {
 }
 
 function answerTo(question: Question): { readonly status?: number; readonly answer?: unknown } {
-  const { pathname, origin } = question.url;
-  if (pathname === '/v3/auth/tokens') return { status: 201, answer: tokenOf(origin) };
+  const { pathname } = question.url;
+  if (pathname === '/v3/auth/tokens') return logIn(question);
   if (pathname === '/v3/projects') return { answer: { projects: projects(), links: { next: null } } };
   if (pathname === '/v2.1/servers/detail') return { answer: pageOf(question) };
   if (pathname === '/v2.1/os-hypervisors/detail') return { answer: { hypervisors: machines(question) } };
   if (pathname.startsWith('/v2.1/os-services')) return services(question);
+  if (pathname.endsWith('/remote-consoles')) return { answer: { remote_console: { url: SCREEN } } };
   if (pathname.includes('/metadata')) return noteOn(question);
   return question.method === 'GET' ? oneOf(question) : actOn(question);
 }
@@ -116,13 +124,26 @@ function oneOf({ url, cloud: { instances } }: Question): { readonly answer: unkn
   return { answer: { server: serverOf(instances[index] ?? { id: '', name: '', status: '', host: '' }, index) } };
 }
 
-function tokenOf(origin: string): unknown {
+function logIn({ url, body }: Question): { readonly status: number; readonly answer: unknown } {
+  const { name, password } = (JSON.parse(body) as LogInBody).auth.identity.password.user;
+  const roles = name === 'admin' ? ['admin'] : password === `password of ${name}` ? ROLES[name] : undefined;
+  if (roles !== undefined) return { status: 201, answer: tokenOf(url.origin, name, roles) };
+  return { status: 401, answer: { error: { message: 'The request you have made requires authentication.' } } };
+}
+
+interface LogInBody {
+  readonly auth: { readonly identity: { readonly password: { readonly user: { name: string; password: string } } } };
+}
+
+function tokenOf(origin: string, name: string, roles: readonly string[]): unknown {
   const endpoint = (type: string, path: string) => ({
     type,
     endpoints: [{ interface: 'public', region: 'RegionOne', url: `${origin}${path}` }],
   });
   const catalog = [endpoint('identity', '/v3'), endpoint('compute', '/v2.1')];
-  return { token: { user: { id: 'u' }, project: { id: 'p' }, catalog } };
+  return {
+    token: { user: { id: 'u', name }, project: { id: 'p' }, roles: roles.map((role) => ({ name: role })), catalog },
+  };
 }
 
 function projects(): readonly unknown[] {
