@@ -24,6 +24,10 @@ async function exported(services: string) {
   return { code, written, said: world.printed.out + world.printed.err };
 }
 
+interface Board {
+  readonly panels: readonly { readonly title: string }[];
+}
+
 interface Jobs {
   readonly scrape_configs: readonly {
     readonly job_name: string;
@@ -33,7 +37,10 @@ interface Jobs {
 
 it('writes whom to ask and what to watch for, from the spec alone', async () => {
   const { code, written, said } = await exported('{ exporters: true }');
-  expect([code, said]).toEqual([0, 'wrote prom/hastack-jobs.yml\nwrote prom/hastack-rules.yml\n']);
+  expect([code, said]).toEqual([
+    0,
+    'wrote prom/hastack-jobs.yml\nwrote prom/hastack-rules.yml\nwrote prom/hastack-grafana.json\n',
+  ]);
   const { scrape_configs: jobs } = parse(written.get('prom/hastack-jobs.yml') ?? '') as Jobs;
   expect(jobs.map(({ job_name: name }) => name).toSorted()).toEqual(['haproxy', 'mariadb', 'node', 'rabbitmq']);
   expect(jobs.find(({ job_name: name }) => name === 'node')?.static_configs).toContainEqual({
@@ -41,6 +48,10 @@ it('writes whom to ask and what to watch for, from the spec alone', async () => 
     labels: { host: 'ctl2' },
   });
   expect(written.get('prom/hastack-rules.yml')).toContain('alert: HostSilent');
+  const { panels } = JSON.parse(written.get('prom/hastack-grafana.json') ?? '') as Board;
+  const titles = panels.map(({ title }) => title);
+  expect(titles).toContain('Members that the database sees');
+  expect(titles).not.toContain('Room that is taken in Ceph');
 });
 
 it('says what is missing where nothing is measured', async () => {

@@ -10,12 +10,13 @@ interface ExportFlags {
 }
 
 export const exportCommand = command<ExportFlags, [string]>({
-  brief: 'Write targets and alert rules for a Prometheus of your own',
+  brief: 'Write targets, alert rules and a dashboard for your own Prometheus',
   usage: '[--to DIR] [SPEC]',
   description: [
     'Writes hastack-jobs.yml and hastack-rules.yml, over those that are there. In prometheus.yml name them under',
     'scrape_config_files and rule_files. The hosts need `services: { exporters: true }`, and your Prometheus has to stand',
     'under `operators`: the firewall lets nobody else in. Run it again when hosts come or go.',
+    'hastack-grafana.json is a dashboard to import into Grafana.',
   ].join('\n'),
   examples: [
     { command: 'hastack export --to /etc/prometheus', does: 'of ./cluster.yaml, on the host of your Prometheus' },

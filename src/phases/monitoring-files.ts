@@ -1,4 +1,6 @@
-// What a Prometheus of the user needs to watch a cluster: whom to ask, and the alert rules. From the spec alone.
+// What a Prometheus of the user needs to watch a cluster: whom to ask, the alert rules, and a dashboard for Grafana.
+// From the spec alone.
+import { boardJson } from '../components/monitoring/board.ts';
 import { rulesYml, scrapeJobs, yaml } from '../components/monitoring/prometheus.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
 import { isMeasured } from '../model/cluster.ts';
@@ -26,5 +28,6 @@ export function monitoringFiles(cluster: Cluster): readonly MonitoringFile[] {
   return [
     { name: 'hastack-jobs.yml', text: yaml({ scrape_configs: scrapeJobs(ctx) }) },
     { name: 'hastack-rules.yml', text: rulesYml(ctx) },
+    { name: 'hastack-grafana.json', text: boardJson(ctx) },
   ];
 }

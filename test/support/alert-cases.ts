@@ -36,6 +36,7 @@ function ofHost(host: (typeof HOSTS)[number]): readonly (readonly [string, strin
   ];
   return [
     ...JOBS.map((job) => constant('up', 1, `,job="${job}"`)),
+    constant('up', host === 'ctl1' ? 1 : 0, ',job="ceph"'),
     ...(host === 'ctl3' ? [] : [constant('node_network_address_info', 1, `,address="${VIPS[host]}"`)]),
     constant('node_filesystem_avail_bytes', 50, ',mountpoint="/"'),
     constant('node_filesystem_size_bytes', 100, ',mountpoint="/"'),
@@ -87,7 +88,7 @@ export const ALERT_CASES: readonly AlertCase[] = [
   {
     alert: 'HostSilent',
     // That the others miss its RabbitMQ says nothing more.
-    but: { ...all(/^up{host="ctl3"/, '0x20 1x220'), ...all(/peers_count{host="ctl[12]"/, '1x20 0x220') },
+    but: { ...all(/^up{host="ctl3",job="(?!ceph)/, '0x20 1x220'), ...all(/peers_count{host="ctl[12]"/, '1x20 0x220') },
     also: ['BalancerStopped'],
   },
   { alert: 'DiskNearlyFull', but: all(/avail_bytes{host="ctl3"/, '9x20 50x220') },
@@ -144,6 +145,7 @@ export const ALERT_CASES: readonly AlertCase[] = [
   { alert: 'DrillOld', but: all(/what="drill"/, YEAR_AGO) },
   { alert: 'NoRoom', but: all(/without_room/, '3x20 0x220') },
   { alert: 'NotMeasured', but: { 'up{host="ctl3",job="node"}': '0x20 1x220' } },
+  { alert: 'NotMeasured', but: { 'up{host="ctl1",job="ceph"}': '0x20 1x220' } },
   { alert: 'MeasuredLongAgo', but: all(/textfile_mtime_seconds{host="ctl3"/, '0x20 315+15x219') },
   { alert: 'MeasuredLongAgo', but: { 'hastack_not_measured{host="ctl3",what="hastack_unit_active"}': '1x20 _x220' } },
   { alert: 'AlertsUndelivered', but: all(/notifications_failed_total{host="ctl3"/, '0+1x20 20x220') },

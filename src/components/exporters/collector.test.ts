@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { DONE_DIRECTORY } from '../../model/done.ts';
-import { STAMP_DIRECTORY, holdPath } from '../../model/unit.ts';
+import { HELD_DIRECTORY, HOLD_LINES, holdPath, STAMP_DIRECTORY } from '../../model/unit.ts';
 import { COLLECTOR, TEXT_FILES } from './collector.ts';
 
 let root: string;
@@ -37,8 +37,11 @@ function measured(): string {
 }
 
 it('says of every unit that hastack started whether it runs', () => {
-  for (const name of ['haproxy', 'memcached', 'run:ca-certificates', 'held']) put(`${STAMP_DIRECTORY}/${name}`, 'x');
-  put(holdPath('held'), '');
+  for (const name of ['haproxy', 'memcached', 'run:ca-certificates', 'held', 'moved']) put(`${STAMP_DIRECTORY}/${name}`, 'x');
+  // The drop-in stays when the unit is let go.
+  for (const name of ['haproxy', 'held']) put(holdPath(name), HOLD_LINES.join('\n'));
+  put(`${HELD_DIRECTORY}/held.service`, '');
+  put('/etc/systemd/system/moved.service.d/hastack-mirror.conf', '[Unit]\nConditionPathExists=/run/started-here/moved\n');
   expect(measured().match(/^hastack_unit_active.*$/gm)).toEqual([
     'hastack_unit_active{unit="haproxy.service"} 1',
     'hastack_unit_active{unit="memcached.service"} 0',

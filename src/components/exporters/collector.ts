@@ -14,6 +14,7 @@ import calendar
 import glob
 import json
 import os
+import re
 import subprocess
 import sys
 import time
@@ -33,14 +34,20 @@ def full_name(unit):
     return unit if unit.endswith((".service", ".socket", ".timer", ".target", ".mount")) else unit + ".service"
 
 
-def is_held(unit):
-    return os.path.exists(f"{ROOT}/etc/systemd/system/{unit}.d/00-hastack-hold.conf")
+def may_run(unit):
+    """Not one that hastack holds, nor one that Pacemaker has started on another host: drop-ins say so by a file."""
+    for path in glob.glob(f"{ROOT}/etc/systemd/system/{glob.escape(unit)}.d/*hastack*.conf"):
+        with open(path, encoding="utf-8") as file:
+            for absent, place in re.findall(r"^ConditionPathExists=(!?)(.+)$", file.read(), re.MULTILINE):
+                if os.path.exists(ROOT + place.replace("%n", unit)) == bool(absent):
+                    return False
+    return True
 
 
 def units():
     """Those that hastack has started, and whether they run now. Stamps of other things have a colon."""
     names = [full_name(name) for name in sorted(os.listdir(STAMPS)) if ":" not in name] if os.path.isdir(STAMPS) else []
-    names = [name for name in names if not is_held(name)]
+    names = [name for name in names if may_run(name)]
     if not names:
         return
     shown = run("systemctl", "show", "--property=ActiveState", "--value", "--", *names)

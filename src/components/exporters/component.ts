@@ -70,6 +70,8 @@ function resources(ctx: HostContext): readonly Resource[] {
     // Tells who holds a VIP.
     '--collector.netdev.address-info',
     `--collector.filesystem.fs-types-include=${DISKS}`,
+    // Debian leaves out /mnt and /media too.
+    '--collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys)($|/)',
     `--collector.netdev.device-exclude=${OF_INSTANCES}`,
     `--collector.netclass.ignored-devices=${OF_INSTANCES}`,
     `--collector.textfile.directory=${TEXT_FILES}`,

@@ -1,5 +1,5 @@
-// Faults on the twins of three controllers, and the alerts that each has to raise. Those of a round are made together and
-// ended together; none hides an alert of another.
+// Faults on twins with three controllers, and the alerts that each has to raise. Those of a round are made together and
+// ended together, the last one first; none hides an alert of another.
 import type { HOSTS } from './deployment.ts';
 
 type Host = (typeof HOSTS)[number];
@@ -14,6 +14,7 @@ export interface AlertFault {
 }
 
 const ALL: readonly Host[] = ['ctl1', 'ctl2', 'ctl3'];
+const OTHERS: readonly Host[] = ['ctl2', 'ctl3'];
 const on = (hosts: readonly Host[], run: string): readonly Act[] => [{ on: hosts, run }];
 const unit = (alerts: readonly string[], hosts: readonly Host[], name: string): AlertFault => ({
   alerts,
@@ -24,6 +25,9 @@ const unit = (alerts: readonly string[], hosts: readonly Host[], name: string): 
 const meanwhile = (name: string, script: string): string =>
   `systemd-run --quiet --unit fault-${name} sh -c '${script}'`;
 const noMore = (name: string): string => `systemctl stop fault-${name} 2>/dev/null || :`;
+
+/** A session that sleeps does not notice that its client is gone. */
+const UNLOCK = `mariadb -N -e "SELECT CONCAT('KILL ', id, ';') FROM information_schema.processlist WHERE info LIKE 'SELECT SLEEP%'" | mariadb`;
 
 const ROWS =
   'CREATE DATABASE IF NOT EXISTS fault; CREATE TABLE IF NOT EXISTS fault.rows (id INT AUTO_INCREMENT PRIMARY KEY)';
@@ -47,15 +51,12 @@ export function alertRounds(address: string): readonly (readonly AlertFault[])[]
       {
         alerts: ['BackupOld', 'RestoreUnproven', 'DrillOld'],
         begins: on(ALL, 'touch -d "1 year ago" /var/lib/hastack/done/*'),
-        ends: on(ALL, 'touch /var/lib/hastack/done/watched'),
+        ends: on(ALL, 'touch /var/lib/hastack/done/*'),
       },
       {
         alerts: ['DiskNearlyFull'],
-        begins: on(
-          ['ctl2'],
-          'set -- $(df -B1 --output=avail,size /var/lib/mysql | tail -n 1); fallocate -l $(($1 - $2 / 20)) /var/lib/mysql/.fault',
-        ),
-        ends: on(['ctl2'], 'rm /var/lib/mysql/.fault'),
+        begins: on(['ctl2'], SMALL_FULL_DISK),
+        ends: on(['ctl2'], 'umount /mnt /run/fault'),
       },
       {
         alerts: ['AddressTwice'],
@@ -100,23 +101,18 @@ ${meanwhile('connections', 'for each in 1 2 3 4 5 6 7 8; do mariadb -e "SELECT S
     ],
     [
       {
-        alerts: ['NobodyServes', 'RequestsWait'],
-        begins: [
-          ...on(ALL, 'systemctl kill --signal STOP keystone'),
-          ...on(
-            ['ctl1'],
-            meanwhile('waiting', `while :; do ${MORE_THAN_FIT} "https://${address}:5000/v3?[1-200]"; done`),
-          ),
-        ],
-        ends: [...on(['ctl1'], noMore('waiting')), ...on(ALL, 'systemctl kill --signal CONT keystone')],
+        alerts: ['DatabaseLastMember'],
+        // One after the other: when two leave at once, the third may be left without a majority.
+        begins: OTHERS.flatMap((host) => on([host], 'systemctl stop hastack-galera-rejoin.timer mariadb; sleep 5')),
+        ends: OTHERS.flatMap((host) => on([host], 'systemctl start mariadb hastack-galera-rejoin.timer')),
       },
       {
-        alerts: ['DatabaseLastMember'],
-        begins: on(['ctl2', 'ctl3'], 'systemctl stop hastack-galera-rejoin.timer mariadb'),
-        ends: on(['ctl2', 'ctl3'], 'systemctl start mariadb hastack-galera-rejoin.timer'),
+        alerts: ['RequestsWait'],
+        begins: on(['ctl1'], meanwhile('waiting', `${MORE_THAN_FIT} "https://${address}:5000/v3?[1-1000000]" >/dev/null`)),
+        ends: on(['ctl1'], noMore('waiting')),
       },
     ],
-    [unit(['AddressGone'], ALL, 'keepalived'), unit(['BalancerStopped'], ['ctl3'], 'haproxy')],
+    [unit(['NobodyServes'], ALL, 'keystone'), unit(['AddressGone'], ALL, 'keepalived'), unit(['BalancerStopped'], ['ctl3'], 'haproxy')],
     [
       {
         alerts: ['RequestsFail'],
@@ -132,13 +128,13 @@ ${meanwhile('connections', 'for each in 1 2 3 4 5 6 7 8; do mariadb -e "SELECT S
       {
         alerts: ['DatabaseHeldUp'],
         begins: [
-          ...on(['ctl1'], `mariadb -e "${ROWS}"`),
-          ...on(['ctl3'], meanwhile('slow', 'mariadb -e "FLUSH TABLES WITH READ LOCK; SELECT SLEEP(600)"')),
+          ...on(['ctl3'], `mariadb -e "${ROWS}"`),
+          ...on(['ctl3'], meanwhile('slow', 'mariadb -e "LOCK TABLES fault.rows WRITE; SELECT SLEEP(600)"')),
           ...on(['ctl1'], meanwhile('writes', 'while :; do echo "INSERT INTO fault.rows VALUES ();"; done | mariadb')),
         ],
         ends: [
           ...on(['ctl1'], noMore('writes')),
-          ...on(['ctl3'], noMore('slow')),
+          ...on(['ctl3'], `${noMore('slow')}; ${UNLOCK}`),
           ...on(['ctl1'], 'mariadb -e "DROP DATABASE fault"'),
         ],
       },
@@ -166,8 +162,54 @@ ${meanwhile('connections', 'for each in 1 2 3 4 5 6 7 8; do mariadb -e "SELECT S
   ];
 }
 
-/** Balancers send a Keystone some 30 at a time, and let the others wait. */
-const MORE_THAN_FIT = 'curl -skZ --parallel-max 200 -m 60 -o /dev/null';
+const fenceCtl3 = (role: string): readonly Act[] =>
+  on(['ctl1'], `crm_resource --resource fence-ctl3 --meta --set-parameter target-role --parameter-value ${role}`);
+
+/** Where Pacemaker starts the services, and ctl3 has a clock of its own. */
+export const PACEMAKER_ROUNDS: readonly (readonly AlertFault[])[] = [
+  [
+    {
+      alerts: ['ClockApart'],
+      begins: on(['ctl3'], 'systemctl stop chrony; date --set="+20 seconds"'),
+      ends: on(['ctl3'], 'date --set="-20 seconds"; systemctl start chrony'),
+    },
+  ],
+  [
+    {
+      alerts: ['HostUnclean'],
+      begins: [...fenceCtl3('Stopped'), ...on(['ctl1'], 'crm_resource --wait'), { lab: ['power', 'off', 'ctl3'] }],
+      ends: fenceCtl3('Started'),
+    },
+  ],
+  [
+    {
+      alerts: ['ManagerWithoutMajority'],
+      begins: on(['ctl2', 'ctl3'], 'systemctl stop pacemaker corosync'),
+      ends: on(['ctl2', 'ctl3'], 'systemctl start pacemaker'),
+    },
+  ],
+];
+
+const ceph = (alerts: readonly string[], limit: string, usual: number): AlertFault => ({
+  alerts,
+  begins: on(['ctl1'], `ceph osd set-${limit}-ratio 0.001`),
+  ends: on(['ctl1'], `ceph osd set-${limit}-ratio ${usual}`),
+});
+
+/** One after the other, where the controllers are the hosts of Ceph. */
+export const CEPH_FAULTS: readonly AlertFault[] = [
+  unit(['StorageDiskOut', 'StorageCopiesMissing'], ['ctl3'], 'ceph-osd.target'),
+  ceph(['StorageNearlyFull'], 'nearfull', 0.85),
+  ceph(['StorageRefuses'], 'full', 0.95),
+  unit(['StorageWithoutMajority'], ['ctl2', 'ctl3'], 'ceph-mon@$(hostname -s)'),
+];
+
+/** Twins have the disk of their machine, which is not to be filled. */
+const SMALL_FULL_DISK = `mkdir -p /run/fault && mount -t tmpfs -o size=10M fault /run/fault && cd /run/fault && mkdir lower upper work &&
+mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work fault /mnt && head -c 9900K /dev/zero >/mnt/full`;
+
+/** Balancers send a Keystone 15 at a time, and let the others wait. */
+const MORE_THAN_FIT = 'curl -skZ --parallel-max 200 -m 60';
 
 /** Messages that nobody takes, by the management API with the log-in that lies on the host. */
 const PUBLISH = `python3 - <<'END'
@@ -182,8 +224,8 @@ for _ in range(1500):
     ask("POST", "exchanges/%2F/amq.default/publish", {"properties": {}, "routing_key": "fault", "payload": "x", "payload_encoding": "string"})
 END`;
 
-/** What these twins cannot show, and why. */
+/** What no round shows, and why. */
 export const NOT_HERE: Readonly<Record<string, string>> = {
-  ClockApart: 'containers have the clock of their machine',
+  NoRoom: 'needs a whole cloud with instance-ha that is too full: no test has one',
   AlertsUndelivered: 'has a test of its own: the mail server is away',
 };

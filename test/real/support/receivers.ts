@@ -1,7 +1,7 @@
 // Who hears of alerts in tests: Debian's aiosmtpd as the mail server, and a webhook, both in the network of a lab.
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { mkdirSync, readFileSync, readdirSync, existsSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Deployment } from './deployment.ts';
 
@@ -41,11 +41,14 @@ export class Receivers {
     return whole.map((line) => JSON.parse(line) as Heard);
   }
 
-  /** Subjects and texts of all mails, without the line breaks that mail adds. */
-  mails(): readonly string[] {
+  /** The oldest first; `text`: subject and body, without the line breaks that mail adds. */
+  mails(): readonly { readonly at: number; readonly text: string }[] {
     const folder = join(this.#mails, 'box', 'new');
     if (!existsSync(folder)) return [];
-    return readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8').replaceAll(/=\r?\n/g, ''));
+    return readdirSync(folder)
+      .map((name) => join(folder, name))
+      .map((path) => ({ at: statSync(path).mtimeMs, text: readFileSync(path, 'utf8').replaceAll(/=\r?\n/g, '') }))
+      .toSorted((a, b) => a.at - b.at);
   }
 
   mailServerAway(): void {

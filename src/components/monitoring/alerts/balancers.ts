@@ -5,7 +5,7 @@ import type { Alert, Alerts } from './alert.ts';
 /** Last resorts, which HAProxy does not check, say nothing. */
 const SERVERS = 'server!~".*-unchecked"';
 /** 1 where at least one balancer sends requests to it. */
-const SERVES = `max by (proxy, server) (haproxy_server_status{state="UP", ${SERVERS}})`;
+export const SERVES = `max by (proxy, server) (haproxy_server_status{state="UP", ${SERVERS}})`;
 const REQUESTS = 'haproxy_backend_http_responses_total';
 
 export const balancers: Alerts = (ctx) => [...addresses(ctx), ...REQUESTED];
@@ -71,12 +71,18 @@ const REQUESTED: readonly Alert[] = [
     users: 'It is slow.',
     remedy:
       'hastack status shows which servers are out. If none is, it needs more workers: services: { NAME: { workers: 8 } }.',
-    firedBy: 'lab shell ctl1 -- systemctl kill -s STOP keystone, on every controller',
+    firedBy: 'lab shell ctl1 -- curl --parallel --parallel-max 200, to Keystone',
   },
 ];
 
-function addresses({ cluster }: ClusterContext): readonly Alert[] {
-  const all = cluster.vips.map(({ address }) => address);
+/** 1 for each VIP and host that has it. */
+export function addressHolders({ cluster }: ClusterContext): string {
+  const any = cluster.vips.map(({ address }) => address.replaceAll('.', '\\\\.')).join('|');
+  return `count by (address, host) (node_network_address_info{address=~"${any}"})`;
+}
+
+function addresses(ctx: ClusterContext): readonly Alert[] {
+  const all = ctx.cluster.vips.map(({ address }) => address);
   if (all.length === 0) return [];
   return [
     {
@@ -92,7 +98,7 @@ function addresses({ cluster }: ClusterContext): readonly Alert[] {
     {
       name: 'AddressTwice',
       severity: 'critical',
-      expr: `count by (address) (count by (address, host) (node_network_address_info{address=~"${all.map((each) => each.replaceAll('.', '\\\\.')).join('|')}"})) > 1`,
+      expr: `count by (address) (${addressHolders(ctx)}) > 1`,
       lasts: '15s',
       summary: '{{ $value }} hosts hold the address {{ $labels.address }}',
       users: 'Connections break now and then, depending on which of them answers.',

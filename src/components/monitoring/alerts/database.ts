@@ -38,7 +38,7 @@ const ANY: readonly Alert[] = [
     summary: 'the database waits {{ $value | humanizePercentage }} of the time for a slow member',
     users: 'Whatever changes something is slow.',
     remedy: 'hastack status and the load of the hosts say which member is slow: a full or failing disk, as a rule.',
-    firedBy: 'lab shell ctl3 -- mariadb -e "FLUSH TABLES WITH READ LOCK; SELECT SLEEP(120)"',
+    firedBy: 'lab shell ctl3 -- mariadb -e "LOCK TABLES a_table WRITE; SELECT SLEEP(120)", while ctl1 writes to it',
   },
   {
     name: 'DatabaseConnections',

@@ -57,7 +57,7 @@ const ALWAYS: readonly Alert[] = [
     lasts: '1m',
     summary: '{{ $labels.unit }} does not run on {{ $labels.host }}',
     users: 'Nothing, as long as it runs elsewhere.',
-    remedy: 'hastack recover starts it again, and hastack doctor says why it ended.',
+    remedy: 'hastack doctor says why it ended. hastack recover starts what has failed, hastack apply what somebody stopped.',
     firedBy: 'lab shell ctl3 -- systemctl stop memcached',
   },
 ];

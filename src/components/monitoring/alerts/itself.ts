@@ -10,11 +10,12 @@ const UNSEEN: readonly Alert[] = [
   {
     name: 'NotMeasured',
     severity: 'warning',
-    expr: 'up{job!="haproxy"} == 0 unless on (host) max by (host) (up) == 0',
+    // Of the managers of Ceph only the active one listens.
+    expr: 'up{job!="haproxy"} == 0 unless on (host) max by (host) (up) == 0 unless on (job) up{job="ceph"} == 1',
     lasts: '1m',
     summary: 'nothing is known of {{ $labels.job }} on {{ $labels.host }}',
     users: 'Nothing.',
-    remedy: 'hastack recover starts what ended.',
+    remedy: 'hastack recover starts what has failed, hastack apply what somebody stopped.',
     firedBy: 'lab shell ctl3 -- systemctl stop prometheus-node-exporter',
   },
   {
