@@ -33,3 +33,14 @@ it('joins what follows within a minute, and leaves runs alone', () => {
     [['away', 'ill', 'address'], at(11, 18)],
   ]);
 });
+
+it('tells the longest loss, then its cause, then the other losses', () => {
+  const lost = (from: string, until: string): Happening => ({
+    kind: 'lost',
+    capabilities: ['identity'],
+    ...span(from, until),
+  });
+  const [short, long] = [lost(at(10, 40), at(10, 41)), lost(at(10, 1), at(10, 30))];
+  const away: Happening = { kind: 'away', host: 'ctl1', reason: '', by: null, ...span(at(10, 0), at(10, 41)) };
+  expect(episodesOf([short, long, away]).map(({ happenings }) => happenings)).toEqual([[long, away, short]]);
+});

@@ -52,7 +52,7 @@ function episodeOf(happenings: readonly Happening[]): Episode {
   const ends = happenings.map(({ until }) => until);
   const goesOn = happenings.some(({ until, unseen }) => until === null && !unseen);
   return {
-    happenings: happenings.toSorted((a, b) => WEIGHT[b.kind] - WEIGHT[a.kind]),
+    happenings: inOrder(happenings),
     at: happenings.map(({ at }) => at).toSorted()[0] ?? '',
     until: goesOn
       ? null
@@ -61,4 +61,13 @@ function episodeOf(happenings: readonly Happening[]): Episode {
           .toSorted()
           .at(-1) ?? null),
   };
+}
+
+/** What users lost changes with every service that comes back: the longest loss is told first, the others after their causes. */
+function inOrder(happenings: readonly Happening[]): readonly Happening[] {
+  const lasted = ({ at, until }: Happening): number =>
+    until === null ? Number.MAX_SAFE_INTEGER : Date.parse(until) - Date.parse(at);
+  const [longest] = happenings.filter(({ kind }) => kind === 'lost').toSorted((a, b) => lasted(b) - lasted(a));
+  const weight = (each: Happening): number => (each.kind === 'lost' && each !== longest ? 0 : WEIGHT[each.kind]);
+  return happenings.toSorted((a, b) => weight(b) - weight(a));
 }

@@ -12,8 +12,11 @@ const SILENCE_MS = 4000;
 /** Between two questions whether it is there, and who holds the VIPs. */
 const THERE_MS = 2000;
 const RETRY_MS = 1000;
-/** A host is left alone for twice as long as a look took, up to this: looks that follow on each other keep a processor busy. */
-const REST_MS = 15_000;
+/**
+ * A look costs a controller more than a second of its processors. So a host is left alone for so many times as long as its
+ * quickest look took: a slow one is asked less often, and time-outs in an outage do not make the next look late.
+ */
+const REST = { times: 5, atMostMs: 30_000 };
 
 export interface HostView<T> {
   readonly host: string;
@@ -90,12 +93,21 @@ class FollowedHost<T> {
   /** Ends when it was seen once, if once is enough; rejects when the host is lost. */
   private async keepLooking(session: Session): Promise<void> {
     const { look, every = 0 } = this.options;
+    let quickest = Number.POSITIVE_INFINITY;
+    const rest = (took: number): number => {
+      quickest = Math.min(quickest, took);
+      return Math.max(every - took, Math.min(REST.times * quickest, REST.atMostMs));
+    };
     const lost = new AbortController();
     const signal = AbortSignal.any([lost.signal, this.ended.signal]);
     try {
       await Promise.all([
-        this.again((took) => THERE_MS - took, signal, async () => ({ addresses: await this.addresses(session, signal) })),
-        this.again((took) => Math.max(every - took, Math.min(2 * took, REST_MS)), signal, async () => ({ seen: await look(session, signal) })),
+        this.again(
+          (took) => THERE_MS - took,
+          signal,
+          async () => ({ addresses: await this.addresses(session, signal) }),
+        ),
+        this.again(rest, signal, async () => ({ seen: await look(session, signal) })),
       ]);
     } finally {
       lost.abort(interrupted());

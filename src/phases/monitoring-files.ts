@@ -1,7 +1,7 @@
 // What a Prometheus of the user needs to watch a cluster: whom to ask, the alert rules, and a dashboard for Grafana.
 // From the spec alone.
 import { boardJson } from '../components/monitoring/board.ts';
-import { rulesYml, scrapeJobs, yaml } from '../components/monitoring/prometheus.ts';
+import { SCRAPES, rulesYml, scrapeJobs, yaml } from '../components/monitoring/prometheus.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
 import { isMeasured } from '../model/cluster.ts';
 import type { Cluster } from '../model/cluster.ts';
@@ -25,8 +25,10 @@ export function monitoringFiles(cluster: Cluster): readonly MonitoringFile[] {
   }
   const deployed = clusterComponents(cluster, COMPONENTS);
   const ctx = clusterContext({ cluster, deployed, identity: placeholderIdentity(cluster, deployed) });
+  // The rules count on it, whatever that Prometheus does otherwise.
+  const jobs = scrapeJobs(ctx).map((job) => ({ ...job, ...SCRAPES }));
   return [
-    { name: 'hastack-jobs.yml', text: yaml({ scrape_configs: scrapeJobs(ctx) }) },
+    { name: 'hastack-jobs.yml', text: yaml({ scrape_configs: jobs }) },
     { name: 'hastack-rules.yml', text: rulesYml(ctx) },
     { name: 'hastack-grafana.json', text: boardJson(ctx) },
   ];

@@ -60,7 +60,10 @@ export class Tasks {
         const failed = steps.flatMap(({ ok, host, does, detail }) =>
           ok === false ? `${host}: ${does}: ${detail}` : [],
         );
-        throw refused([...failed, ...left].join('; '), '`hastack apply` starts what somebody has stopped; `hastack recover --without HOST` gives a lost server up.');
+        throw refused(
+          [...failed, ...left].join('; '),
+          '`hastack apply` starts what somebody has stopped; `hastack recover --without HOST` gives a lost server up.',
+        );
       },
     });
   }

@@ -98,6 +98,14 @@ export const ALERT_CASES: readonly AlertCase[] = [
   { alert: 'ServiceStopped', but: all(/unit_active{host="ctl3".*memcached/, '0x20 1x220') },
   { alert: 'AddressGone', but: { [`node_network_address_info{host="ctl1",address="${VIPS.ctl1}"}`]: '_x20 1x220' } },
   { alert: 'AddressTwice', but: { [`node_network_address_info{${ON_CTL3},address="${VIPS.ctl1}"}`]: '1x20 _x220' } },
+  // No address twice: ctl3 had it when this Prometheus lost its power, and nothing has said since that it has it no more.
+  {
+    alert: 'DatabaseStopped',
+    but: {
+      ...all(/mysql_up{host="ctl3"/, '0x20 1x220'),
+      [`node_network_address_info{${ON_CTL3},address="${VIPS.ctl1}"}`]: '1x8 _x232',
+    },
+  },
   { alert: 'BalancerStopped', but: { 'up{host="ctl3",job="haproxy"}': '0x20 1x220' } },
   {
     alert: 'ServerOut',

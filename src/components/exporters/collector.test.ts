@@ -37,11 +37,15 @@ function measured(): string {
 }
 
 it('says of every unit that hastack started whether it runs', () => {
-  for (const name of ['haproxy', 'memcached', 'run:ca-certificates', 'held', 'moved']) put(`${STAMP_DIRECTORY}/${name}`, 'x');
+  for (const name of ['haproxy', 'memcached', 'run:ca-certificates', 'held', 'moved'])
+    put(`${STAMP_DIRECTORY}/${name}`, 'x');
   // The drop-in stays when the unit is let go.
   for (const name of ['haproxy', 'held']) put(holdPath(name), HOLD_LINES.join('\n'));
   put(`${HELD_DIRECTORY}/held.service`, '');
-  put('/etc/systemd/system/moved.service.d/hastack-mirror.conf', '[Unit]\nConditionPathExists=/run/started-here/moved\n');
+  put(
+    '/etc/systemd/system/moved.service.d/hastack-mirror.conf',
+    '[Unit]\nConditionPathExists=/run/started-here/moved\n',
+  );
   expect(measured().match(/^hastack_unit_active.*$/gm)).toEqual([
     'hastack_unit_active{unit="haproxy.service"} 1',
     'hastack_unit_active{unit="memcached.service"} 0',

@@ -81,8 +81,11 @@ function mailOf(ctx: ClusterContext, { to, from, server, user, password, tls }: 
   };
 }
 
-const SUBJECT =
-  '{{ if eq .Status "resolved" }}over: {{ end }}{{ with index .Alerts 0 }}{{ .Annotations.summary }}{{ end }}{{ if gt (len .Alerts) 1 }}, and more{{ end }}';
+const firstOf = (alerts: string): string =>
+  `{{ (index ${alerts} 0).Annotations.summary }}{{ if gt (len ${alerts}) 1 }}, and more{{ end }}`;
+
+/** A mail that raises something also has what ended in the last quarter of an hour. */
+const SUBJECT = `{{ if .Alerts.Firing }}${firstOf('.Alerts.Firing')}{{ else }}over: ${firstOf('.Alerts')}{{ end }}`;
 
 const TEXT = `{{ range .Alerts.Firing }}{{ .Annotations.summary }}
   since          {{ .StartsAt.UTC.Format "2006-01-02 15:04:05 MST" }}

@@ -19,7 +19,8 @@ export const HEARTBEAT = 'Heartbeat';
  * Seconds. From a failure to the alert pass one of each at most, and what the rule waits: the mail is to be there within a
  * minute.
  */
-const TIMES = { scrape_interval: '15s', scrape_timeout: '10s', evaluation_interval: '15s' };
+export const SCRAPES = { scrape_interval: '15s', scrape_timeout: '10s' };
+const EVALUATES = '15s';
 
 interface Job {
   readonly job_name: string;
@@ -33,7 +34,7 @@ interface Job {
 
 export function prometheusYml(ctx: ClusterContext): string {
   return yaml({
-    global: { ...TIMES, external_labels: { cluster: ctx.cluster.name } },
+    global: { ...SCRAPES, evaluation_interval: EVALUATES, external_labels: { cluster: ctx.cluster.name } },
     rule_files: [`${RULES_DIRECTORY}/*.yml`],
     scrape_config_files: [`${JOBS_DIRECTORY}/*.yml`],
     alerting: {
@@ -61,6 +62,7 @@ export function rulesYml(ctx: ClusterContext): string {
     groups: [
       {
         name: 'hastack',
+        interval: EVALUATES,
         rules: [
           ...alertsOf(ctx).map(({ name, severity, expr, lasts, summary, users, remedy, firedBy }) => ({
             alert: name,

@@ -135,6 +135,12 @@ function toneOf(happening: Happening): string {
 function seen(first: Happening, rest: readonly Happening[], { texts, repair }: HappenedView): Element {
   const SHOWN = 6;
   const { happened: say } = texts;
+  const lines = (some: readonly Happening[]): Element =>
+    h(
+      'ul',
+      { class: 'small soft' },
+      some.map((each) => h('li', {}, sentence(each, texts), ' ', lasted(each, texts))),
+    );
   const remedy = [first, ...rest]
     .map((each) => (each.kind === 'alert' ? each.remedy : null))
     .find((each) => each !== null);
@@ -145,13 +151,8 @@ function seen(first: Happening, rest: readonly Happening[], { texts, repair }: H
     first.kind === 'away' && h('p', { class: 'small soft' }, first.by ?? first.reason),
     first.kind === 'act' && h('p', { class: 'small soft' }, say.by(first.by)),
     first.kind === 'alert' && first.users !== null && h('p', {}, `${texts.alerts.users} ${first.users}`),
-    rest.length > 0 &&
-      h(
-        'ul',
-        { class: 'small soft' },
-        rest.slice(0, SHOWN).map((each) => h('li', {}, sentence(each, texts), ' ', lasted(each, texts))),
-        rest.length > SHOWN && h('li', {}, say.more(rest.length - SHOWN)),
-      ),
+    rest.length > 0 && lines(rest.slice(0, SHOWN)),
+    rest.length > SHOWN && h('details', {}, h('summary', {}, say.more(rest.length - SHOWN)), lines(rest.slice(SHOWN))),
     remedy !== undefined && h('p', { class: 'small remedy' }, h('b', {}, say.doctor.remedy), ' ', marked(remedy)),
     [first, ...rest].some(wantsRepair) && repair,
   );

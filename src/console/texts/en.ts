@@ -246,7 +246,7 @@ export const EN = {
     asks: 'waits for an answer',
     works: 'runs now',
     done: 'done',
-    left: 'not done',
+    left: 'did not succeed',
   },
 
   task: {
@@ -310,7 +310,7 @@ export const EN = {
     away: (hosts: string) => `${hosts} away`,
     outOfUse: (host: string) => `${host} away on purpose`,
     ill: (what: string, host: string) => `${what} not well on ${host}`,
-    lost: (what: string) => `Users had to do without: ${what}`,
+    lost: (what: string) => `By the checks, users had to do without: ${what}`,
     address: (name: string, host: string) => `The address ${name} went to ${host}`,
     alert: (summary: string) => `Alert: ${summary}`,
     noAddress: (name: string) => `Nobody had the address ${name}`,

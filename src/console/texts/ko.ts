@@ -237,7 +237,13 @@ export const KO: Texts = {
     },
   },
 
-  job: { looks: '할 일을 알아보는 중', asks: '답을 기다리는 중', works: '실행 중', done: '완료', left: '하지 않음' },
+  job: {
+    looks: '할 일을 알아보는 중',
+    asks: '답을 기다리는 중',
+    works: '실행 중',
+    done: '완료',
+    left: '완료하지 못함',
+  },
 
   task: {
     repair: '복구 …',
@@ -299,7 +305,7 @@ export const KO: Texts = {
     away: (hosts) => `${hosts} 응답 없음`,
     outOfUse: (host) => `${host} 점검을 위해 꺼짐`,
     ill: (what, host) => `${host}의 ${what}에 이상`,
-    lost: (what) => `사용자가 쓸 수 없었던 것: ${what}`,
+    lost: (what) => `점검 결과로 볼 때 사용자가 쓸 수 없었던 것: ${what}`,
     address: (name, host) => `${name} 주소가 ${host}(으)로 옮겨짐`,
     alert: (summary) => `경보: ${summary}`,
     noAddress: (name) => `${name} 주소를 가진 서버가 없었음`,

@@ -5,5 +5,4 @@ export default service({
   title: 'Prometheus exporters',
   files: ['prometheus-node-exporter', 'prometheus-mysqld-exporter'],
   runsOn: 'every',
-  notRehearsed: true,
 });

@@ -39,7 +39,6 @@ const mail = z
 export default service({
   title: 'Monitoring and alerts',
   files: ['prometheus', 'prometheus-alertmanager'],
-  notRehearsed: true,
   options: {
     disk: value.size
       .optional()

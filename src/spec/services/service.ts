@@ -20,8 +20,6 @@ export interface Service {
   readonly runsOn?: Placement;
   /** Reached at a VIP; clients of the others go to their members. */
   readonly atVip?: true;
-  /** No rehearsal has run it yet. */
-  readonly notRehearsed?: true;
   /** Values of its options that no rehearsal has yet shown to serve an instance from end to end. */
   readonly onTrial?: Readonly<Record<string, readonly (string | boolean)[]>>;
   /** What is other than usual in the tuning profiles, and on twins, which share one machine. */

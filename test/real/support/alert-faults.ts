@@ -108,11 +108,18 @@ ${meanwhile('connections', 'for each in 1 2 3 4 5 6 7 8; do mariadb -e "SELECT S
       },
       {
         alerts: ['RequestsWait'],
-        begins: on(['ctl1'], meanwhile('waiting', `${MORE_THAN_FIT} "https://${address}:5000/v3?[1-1000000]" >/dev/null`)),
+        begins: on(
+          ['ctl1'],
+          meanwhile('waiting', `${MORE_THAN_FIT} "https://${address}:5000/v3?[1-1000000]" >/dev/null`),
+        ),
         ends: on(['ctl1'], noMore('waiting')),
       },
     ],
-    [unit(['NobodyServes'], ALL, 'keystone'), unit(['AddressGone'], ALL, 'keepalived'), unit(['BalancerStopped'], ['ctl3'], 'haproxy')],
+    [
+      unit(['NobodyServes'], ALL, 'keystone'),
+      unit(['AddressGone'], ALL, 'keepalived'),
+      unit(['BalancerStopped'], ['ctl3'], 'haproxy'),
+    ],
     [
       {
         alerts: ['RequestsFail'],
@@ -141,7 +148,10 @@ ${meanwhile('connections', 'for each in 1 2 3 4 5 6 7 8; do mariadb -e "SELECT S
       {
         alerts: ['MessagesWait'],
         begins: on(['ctl1'], PUBLISH),
-        ends: on(['ctl1'], 'rabbitmqctl -q delete_queue fault'),
+        ends: on(
+          ['ctl1'],
+          'curl -sS --fail -K /etc/hastack/rabbitmq-rejoin.curl -X DELETE http://127.0.0.1:15672/api/queues/%2F/fault',
+        ),
       },
     ],
     [

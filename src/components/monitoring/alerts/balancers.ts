@@ -75,10 +75,14 @@ const REQUESTED: readonly Alert[] = [
   },
 ];
 
-/** 1 for each VIP and host that has it. */
+/**
+ * 1 for each VIP and host that has it, by what the host said last: a Prometheus that was off meanwhile keeps for five minutes
+ * what it heard before.
+ */
 export function addressHolders({ cluster }: ClusterContext): string {
   const any = cluster.vips.map(({ address }) => address.replaceAll('.', '\\\\.')).join('|');
-  return `count by (address, host) (node_network_address_info{address=~"${any}"})`;
+  const said = `timestamp(node_network_address_info{address=~"${any}"})`;
+  return `count by (address, host) (${said} == on (host) group_left () timestamp(up{job="node"}))`;
 }
 
 function addresses(ctx: ClusterContext): readonly Alert[] {

@@ -57,7 +57,8 @@ const ALWAYS: readonly Alert[] = [
     lasts: '1m',
     summary: '{{ $labels.unit }} does not run on {{ $labels.host }}',
     users: 'Nothing, as long as it runs elsewhere.',
-    remedy: 'hastack doctor says why it ended. hastack recover starts what has failed, hastack apply what somebody stopped.',
+    remedy:
+      'hastack doctor says why it ended. hastack recover starts what has failed, hastack apply what somebody stopped.',
     firedBy: 'lab shell ctl3 -- systemctl stop memcached',
   },
 ];
