@@ -58,27 +58,6 @@ it('has something to draw in every panel of the dashboard for Grafana', async ()
   expect(panels.filter(({ lines }) => lines === 0)).toEqual([]);
 });
 
-describe('every alert', () => {
-  const rounds = alertRounds(`10.${OCTET}.1.10`);
-
-  it('is fired here, in monitoring-pacemaker.test.ts or in monitoring-cloud.test.ts', () => {
-    const fired = [...rounds, ...PACEMAKER_ROUNDS].flat().flatMap(({ alerts }) => alerts);
-    const all = [...fired, ...CEPH_FAULTS.flatMap(({ alerts }) => alerts), ...Object.keys(NOT_HERE)];
-    const wanted = alertsOf(monitoredContext()).map(({ name }) => name);
-    expect(all.toSorted()).toEqual(wanted.toSorted());
-  });
-
-  it.each(rounds.map((round) => ({ names: round.flatMap(({ alerts }) => alerts).join(', '), round })))(
-    '$names: told by mail, and taken back',
-    async ({ round }) => {
-      await watched.fire(round);
-      if (round.some(({ alerts }) => alerts.includes('DatabaseRefuses'))) await cluster.recover();
-      await watched.silence(8);
-    },
-    25 * MINUTES,
-  );
-});
-
 it(
   'says by the other way that mail does not get out',
   async () => {
@@ -94,3 +73,29 @@ it(
   },
   25 * MINUTES,
 );
+
+describe('every alert', () => {
+  const rounds = alertRounds(`10.${OCTET}.1.10`);
+
+  it('is fired here, in monitoring-pacemaker.test.ts or in monitoring-cloud.test.ts', () => {
+    const fired = [...rounds, ...PACEMAKER_ROUNDS].flat().flatMap(({ alerts }) => alerts);
+    const all = [...fired, ...CEPH_FAULTS.flatMap(({ alerts }) => alerts), ...Object.keys(NOT_HERE)];
+    const wanted = alertsOf(monitoredContext()).map(({ name }) => name);
+    expect(all.toSorted()).toEqual(wanted.toSorted());
+  });
+
+  it.each(rounds.map((round) => ({ names: round.flatMap(({ alerts }) => alerts).join(', '), round })))(
+    '$names: told by mail, and taken back',
+    async ({ round }) => {
+      await watched.fire(round);
+      if (!round.some(({ alerts }) => alerts.includes('DatabaseRefuses'))) return watched.silence(8);
+      await cluster.recover();
+      // Two of the three Alertmanagers were off: of the alerts about their hosts not every end is told.
+      await watched.silence(8, 'DatabaseRefuses');
+      const ask = prometheusAt(cluster.address('ctl1', 'data'), on);
+      const firing = async () => ask(`ALERTS{alertname!="${HEARTBEAT}"}`);
+      return until('nothing is raised', 480, async () => (await firing()).length === 0);
+    },
+    25 * MINUTES,
+  );
+});

@@ -1,4 +1,4 @@
-// What components and drills are called in Korean, by their ids and names. Both lists grow elsewhere: languages.test.ts looks that
+// What components, drills and capabilities are called in Korean, by their ids. The lists grow elsewhere: languages.test.ts looks that
 // nothing is missing.
 
 export const KO_COMPONENTS: Readonly<Record<string, string>> = {
@@ -111,4 +111,21 @@ export const KO_DRILLS: Readonly<Record<string, string>> = {
   'vip-deleted': '공유 주소를 손으로 삭제',
   'vip-holder-off': '공유 주소를 가진 서버의 전원 차단',
   'witness-isolated': '투표 서버의 고립',
+};
+
+export const KO_CAPABILITIES = {
+  identity: '로그인',
+  dashboard: '대시보드',
+  images: '이미지',
+  instances: '인스턴스 시작',
+  volumes: '볼륨 생성과 연결',
+  'disk-io': '인스턴스의 디스크',
+  console: '인스턴스 콘솔',
+  'north-south': '외부에서 인스턴스 접속',
+  'east-west': '인스턴스 간 통신',
+  orchestration: '스택',
+  'object-storage': '오브젝트 스토리지',
+  metering: '사용량 지표',
+  'load-balancer': '로드 밸런서 생성',
+  'instance-survival': '그 서버의 인스턴스',
 };

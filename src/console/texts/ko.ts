@@ -1,6 +1,6 @@
 // The console in Korean.
 import type { Texts } from './en.ts';
-import { KO_COMPONENTS, KO_DRILLS } from './ko-names.ts';
+import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS } from './ko-names.ts';
 
 /** `1.3초`, `2분 23초`, `4시간 5분` */
 function duration(seconds: number): string {
@@ -20,22 +20,7 @@ export const KO: Texts = {
   duration,
   list,
   countServers: (count) => `서버 ${count}대`,
-  capabilities: {
-    identity: '로그인',
-    dashboard: '대시보드',
-    images: '이미지',
-    instances: '인스턴스 시작',
-    volumes: '볼륨 생성과 연결',
-    'disk-io': '인스턴스의 디스크',
-    console: '인스턴스 콘솔',
-    'north-south': '외부에서 인스턴스 접속',
-    'east-west': '인스턴스 간 통신',
-    orchestration: '스택',
-    'object-storage': '오브젝트 스토리지',
-    metering: '사용량 지표',
-    'load-balancer': '로드 밸런서 생성',
-    'instance-survival': '그 서버의 인스턴스',
-  },
+  capabilities: KO_CAPABILITIES,
   components: KO_COMPONENTS,
   drills: KO_DRILLS,
 

@@ -42,10 +42,11 @@ export class Watched {
       say(`also: ${[...new Set(others.map(({ annotations }) => annotations['summary']))].join('; ')}`);
   }
 
-  /** Until the end of every alert was told. */
-  async silence(minutes: number): Promise<void> {
-    await until('all is over', minutes * 60, async () => this.#raised().length === 0).catch((cause: unknown) => {
-      throw new Error(`nobody was told that these are over: ${this.#raised().join('; ')}`, { cause });
+  /** Until the end of every alert was told, or of those with this name. */
+  async silence(minutes: number, name = ''): Promise<void> {
+    const raised = (): readonly string[] => this.#raised().filter((labels) => labels.includes(name));
+    await until('all is over', minutes * 60, async () => raised().length === 0).catch((cause: unknown) => {
+      throw new Error(`nobody was told that these are over: ${raised().join('; ')}`, { cause });
     });
   }
 

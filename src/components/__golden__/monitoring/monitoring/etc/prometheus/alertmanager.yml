@@ -60,7 +60,7 @@ receivers:
         auth_password: secret:monitoring/mail
         send_resolved: true
         headers:
-          Subject: '[campus] {{ if eq .Status "resolved" }}over: {{ end }}{{ with index .Alerts 0 }}{{ .Annotations.summary }}{{ end }}{{ if gt (len .Alerts) 1 }}, and more{{ end }}'
+          Subject: "[campus] {{ if .Alerts.Firing }}{{ (index .Alerts.Firing 0).Annotations.summary }}{{ if gt (len .Alerts.Firing) 1 }}, and more{{ end }}{{ else }}over: {{ (index .Alerts 0).Annotations.summary }}{{ if gt (len .Alerts) 1 }}, and more{{ end }}{{ end }}"
         html: ""
         text: |-
           {{ range .Alerts.Firing }}{{ .Annotations.summary }}

@@ -3,6 +3,7 @@
 
 groups:
   - name: hastack
+    interval: 15s
     rules:
       - alert: HostSilent
         expr: max by (host) (up) == 0
@@ -52,7 +53,7 @@ groups:
         annotations:
           summary: "{{ $labels.unit }} does not run on {{ $labels.host }}"
           users: Nothing, as long as it runs elsewhere.
-          remedy: hastack recover starts it again, and hastack doctor says why it ended.
+          remedy: hastack doctor says why it ended. hastack recover starts what has failed, hastack apply what somebody stopped.
           fired_by: lab shell ctl3 -- systemctl stop memcached
       - alert: CableOut
         expr: node_network_carrier{device=~"bond0|eno1"} == 0
@@ -75,7 +76,7 @@ groups:
           remedy: hastack recover gives it to a host again.
           fired_by: lab shell ctl1 -- systemctl stop keepalived, on every controller
       - alert: AddressTwice
-        expr: count by (address) (count by (address, host) (node_network_address_info{address=~"10\\.10\\.1\\.10|10\\.10\\.10\\.10"})) > 1
+        expr: count by (address) (count by (address, host) (timestamp(node_network_address_info{address=~"10\\.10\\.1\\.10|10\\.10\\.10\\.10"}) == on (host) group_left () timestamp(up{job="node"}))) > 1
         for: 15s
         labels:
           severity: critical
@@ -143,7 +144,7 @@ groups:
           summary: "{{ $value }} requests wait until a server of {{ $labels.proxy }} has time for them"
           users: It is slow.
           remedy: "hastack status shows which servers are out. If none is, it needs more workers: services: { NAME: { workers: 8 } }."
-          fired_by: lab shell ctl1 -- systemctl kill -s STOP keystone, on every controller
+          fired_by: lab shell ctl1 -- curl --parallel --parallel-max 200, to Keystone
       - alert: DatabaseStopped
         expr: mysql_up == 0
         for: 30s
@@ -173,7 +174,7 @@ groups:
           summary: the database waits {{ $value | humanizePercentage }} of the time for a slow member
           users: Whatever changes something is slow.
           remedy: "hastack status and the load of the hosts say which member is slow: a full or failing disk, as a rule."
-          fired_by: lab shell ctl3 -- mariadb -e "FLUSH TABLES WITH READ LOCK; SELECT SLEEP(120)"
+          fired_by: lab shell ctl3 -- mariadb -e "LOCK TABLES a_table WRITE; SELECT SLEEP(120)", while ctl1 writes to it
       - alert: DatabaseConnections
         expr: mysql_global_status_threads_connected / mysql_global_variables_max_connections > 0.8
         for: 15s
@@ -265,14 +266,14 @@ groups:
           remedy: hastack drill
           fired_by: lab shell ctl1 -- touch -d "1 year ago" /var/lib/hastack/done/*, on every controller
       - alert: NotMeasured
-        expr: up{job!="haproxy"} == 0 unless on (host) max by (host) (up) == 0
+        expr: up{job!="haproxy"} == 0 unless on (host) max by (host) (up) == 0 unless on (job) up{job="ceph"} == 1
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: nothing is known of {{ $labels.job }} on {{ $labels.host }}
           users: Nothing.
-          remedy: hastack recover starts what ended.
+          remedy: hastack recover starts what has failed, hastack apply what somebody stopped.
           fired_by: lab shell ctl3 -- systemctl stop prometheus-node-exporter
       - alert: MeasuredLongAgo
         expr: time() - node_textfile_mtime_seconds{file=~".*/hastack.prom"} > 180 or max by (host) (hastack_not_measured) == 1
