@@ -156,5 +156,14 @@ export const ALERT_CASES: readonly AlertCase[] = [
   { alert: 'NotMeasured', but: { 'up{host="ctl1",job="ceph"}': '0x20 1x220' } },
   { alert: 'MeasuredLongAgo', but: all(/textfile_mtime_seconds{host="ctl3"/, '0x20 315+15x219') },
   { alert: 'MeasuredLongAgo', but: { 'hastack_not_measured{host="ctl3",what="hastack_unit_active"}': '1x20 _x220' } },
+  // Ceph has its majority all the same.
+  {
+    alert: 'MeasuredLongAgo',
+    but: {
+      ...all(/unit_active{host="ctl[23]"/, 'stale _x19 1x220'),
+      'hastack_not_measured{host="ctl2",what="hastack_unit_active"}': '1x20 stale',
+      'hastack_not_measured{host="ctl3",what="hastack_unit_active"}': '1x20 stale',
+    },
+  },
   { alert: 'AlertsUndelivered', but: all(/notifications_failed_total{host="ctl3"/, '0+1x20 20x220') },
 ];

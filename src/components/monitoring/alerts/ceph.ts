@@ -11,8 +11,7 @@ const ON_HOST =
 
 export const ceph: Alerts = (ctx) => {
   if (ctx.contributions('metrics').every(({ job }) => job !== 'ceph')) return [];
-  const monitors = ctx.members('ceph-mon').length;
-  return [...REPORTED, withoutMajority(Math.floor(monitors / 2) + 1)];
+  return [...REPORTED, withoutMajority(ctx.members('ceph-mon').map(({ name }) => name))];
 };
 
 const REPORTED: readonly Alert[] = [
@@ -62,11 +61,14 @@ const REPORTED: readonly Alert[] = [
 ];
 
 /** The managers know nothing new then, and go on saying that all is well: whether the monitors run is told by their hosts. */
-function withoutMajority(majority: number): Alert {
+function withoutMajority(hosts: readonly string[]): Alert {
+  const running = 'hastack_unit_active{unit=~"ceph-mon@.+"}';
+  // A host that was too busy to say is taken at its best: MeasuredLongAgo tells of it.
+  const unknown = `hastack_not_measured{what="hastack_unit_active", host=~"${hosts.join('|')}"}`;
   return {
     name: 'StorageWithoutMajority',
     severity: 'critical',
-    expr: `(sum(hastack_unit_active{unit=~"ceph-mon@.+"}) or vector(0)) < ${majority}`,
+    expr: `(sum(${running} or ${unknown}) or vector(0)) < ${Math.floor(hosts.length / 2) + 1}`,
     lasts: '15s',
     summary: 'only {{ $value }} monitors of Ceph run, and it needs the majority',
     users: 'Disks of instances hang, or soon will.',
