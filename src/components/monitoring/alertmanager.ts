@@ -9,13 +9,22 @@ export const MAIL_SECRET = 'monitoring/mail';
 
 const OPERATORS = 'operators';
 /** Of what one alert means for others: the left one silences the right ones with the same labels. */
-const SAYS_ALL = [
-  { source: 'HostSilent', silences: '.+', equal: ['host'] },
+const SAYS_ALL: readonly Inhibition[] = [
+  // That it cannot be switched off is news, and is only ever said of a silent host.
+  { source: 'HostSilent', silences: '.+', but: '|HostUnclean', equal: ['host'] },
   { source: 'NobodyServes', silences: 'LastServer|ServerOut|RequestsFail', equal: ['proxy'] },
   { source: 'LastServer', silences: 'ServerOut', equal: ['proxy'] },
   { source: 'StorageDiskOut', silences: 'StorageCopiesMissing', equal: [] },
   { source: 'DatabaseRefuses', silences: 'DatabaseStopped|DatabaseLastMember', equal: [] },
-] as const;
+];
+
+interface Inhibition {
+  readonly source: string;
+  readonly silences: string;
+  /** More that it does not silence, beside itself. */
+  readonly but?: string;
+  readonly equal: readonly string[];
+}
 
 export function alertmanagerYml(ctx: ClusterContext): string {
   const { mail, webhook, heartbeat } = ctx.cluster.alertReceivers ?? {};
@@ -29,9 +38,9 @@ export function alertmanagerYml(ctx: ClusterContext): string {
       repeat_interval: '12h',
       ...(heartbeat === undefined ? {} : { routes: [beat()] }),
     },
-    inhibit_rules: SAYS_ALL.map(({ source, silences, equal }) => ({
+    inhibit_rules: SAYS_ALL.map(({ source, silences, but = '', equal }) => ({
       source_matchers: [`alertname="${source}"`],
-      target_matchers: [`alertname=~"${silences}"`, `alertname!="${source}"`],
+      target_matchers: [`alertname=~"${silences}"`, `alertname!~"${source}${but}"`],
       equal,
     })),
     receivers: [

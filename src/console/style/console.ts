@@ -16,7 +16,7 @@ const FRAME = `
 main{max-width:76rem;margin:0 auto;padding:1.5rem 1.5rem 4rem;display:grid;gap:1.5rem;grid-template-columns:minmax(0,1fr)}
 .stale main>section{filter:grayscale(1)}
 .paper{display:none}
-@media print{.bar{position:static}.bar>div{padding:.5rem 0}.paper{display:block;margin-left:auto;font-size:.85rem}.bar nav,.right,.skip,.updates,.finder,.switch,.earlier,main button:not(.plain){display:none}main{max-width:none;padding:1rem 0}.card:not(.list,.timeline){break-inside:avoid}.mapbox{overflow:visible}.mapbox .map{min-width:0}}
+@media print{.bar{position:static}.bar>div{padding:.5rem 0}.paper{display:block;margin-left:auto;font-size:.85rem}.bar nav,.right,.skip,.updates,main .finder,.switch,.earlier,main button:not(.plain){display:none}main{max-width:none;padding:1rem 0}.card:not(.list,.timeline){break-inside:avoid}.mapbox{overflow:visible}.mapbox .map{min-width:0}}
 `;
 
 const SAFE = `

@@ -20,34 +20,34 @@ inhibit_rules:
       - alertname="HostSilent"
     target_matchers:
       - alertname=~".+"
-      - alertname!="HostSilent"
+      - alertname!~"HostSilent|HostUnclean"
     equal:
       - host
   - source_matchers:
       - alertname="NobodyServes"
     target_matchers:
       - alertname=~"LastServer|ServerOut|RequestsFail"
-      - alertname!="NobodyServes"
+      - alertname!~"NobodyServes"
     equal:
       - proxy
   - source_matchers:
       - alertname="LastServer"
     target_matchers:
       - alertname=~"ServerOut"
-      - alertname!="LastServer"
+      - alertname!~"LastServer"
     equal:
       - proxy
   - source_matchers:
       - alertname="StorageDiskOut"
     target_matchers:
       - alertname=~"StorageCopiesMissing"
-      - alertname!="StorageDiskOut"
+      - alertname!~"StorageDiskOut"
     equal: []
   - source_matchers:
       - alertname="DatabaseRefuses"
     target_matchers:
       - alertname=~"DatabaseStopped|DatabaseLastMember"
-      - alertname!="DatabaseRefuses"
+      - alertname!~"DatabaseRefuses"
     equal: []
 receivers:
   - name: operators
