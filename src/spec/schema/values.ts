@@ -106,7 +106,7 @@ export const volumeGroup = z
   .string()
   .regex(/^(?!\.\.?$)[\w+.][\w+.-]{0,126}$/)
   .meta({
-    title: 'the name of a volume group, not its path: letters, digits and + _ . -',
+    title: 'the bare name of a volume group',
     examples: ['cinder-volumes'],
   });
 
