@@ -56,6 +56,17 @@ export function drillHosts(transport: Transport): DrillHosts {
   };
 }
 
+/** Sessions that are opened again after their host was gone. */
+export function sessionsOn(hosts: DrillHosts, names: readonly string[]): ReadonlyMap<string, Session> {
+  const sessionOn = (host: string): Session => ({
+    host,
+    run: ({ text, timeout }, signal) =>
+      hosts.run(host, text, { ...(timeout === undefined ? {} : { timeout }), signal }),
+    close: () => Promise.resolve(),
+  });
+  return new Map(names.map((host) => [host, sessionOn(host)]));
+}
+
 /** For a host that the cluster may have switched off: undefined when it does not answer. */
 export async function unlessOff<T>(asked: Promise<T>): Promise<T | undefined> {
   try {

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { fakeClock } from '../lib/fake-clock.ts';
 import { systemClock } from '../lib/system-clock.ts';
 import { systemRandom } from '../lib/system-random.ts';
+import { HastackError } from '../model/error.ts';
 import type { RunEvent } from '../model/event.ts';
 import { localTransport } from '../remote/local.ts';
 import type { Session } from '../remote/transport.ts';
@@ -120,5 +121,65 @@ describe('the lock', () => {
     await lock.release();
     // Releasing what is no longer ours does not free what is bob's.
     await expect(takeLock(options(alice))).rejects.toThrow(/bob/);
+  });
+});
+
+describe('the lock of one who fails hosts', () => {
+  /** Hosts in `off` do not answer. */
+  async function drilling(off: Set<string>) {
+    const clock = fakeClock();
+    const asked: string[] = [];
+    const flaky = [...sessions()].map(([host, real]) => {
+      const run: Session['run'] = async (script) => {
+        try {
+          if (off.has(host)) throw new HastackError({ code: 'unreachable', message: `${host} is off`, hint: '' });
+          return await real.run(script);
+        } finally {
+          asked.push(host);
+        }
+      };
+      return [host, { ...real, run }] as const;
+    });
+    const given = { clock, ttlSeconds: 40, failsHosts: true, sessions: new Map(flaky) };
+    const lock = await takeLock(options({ ...alice, command: 'drill' }, given));
+    const renewed = async (times: number): Promise<void> => {
+      const enough = asked.length + times * HOSTS.length;
+      const tick = async () => clock.advance(10_000).then(() => asked.length);
+      await expect.poll(tick, { timeout: 10_000 }).toBeGreaterThanOrEqual(enough);
+    };
+    return { lock, renewed };
+  }
+
+  test('holds others back while a majority is off, for longer than it would last', async () => {
+    const off = new Set<string>();
+    const { lock, renewed } = await drilling(off);
+    off.add('ctl1').add('ctl2');
+    await renewed(6);
+    expect(lock.lost.aborted).toBe(false);
+    await expect(takeLock(options(bob, { hosts: ['ctl3'] }))).rejects.toThrow(/alice .*drill/);
+    await lock.release();
+  });
+
+  test('is taken on hosts that return, also where somebody has found it expired meanwhile', async () => {
+    const off = new Set(['ctl2']);
+    const { lock, renewed } = await drilling(off);
+    age('ctl1', 100);
+    await expect(takeLock(options(bob))).rejects.toMatchObject({ code: 'lock-held', host: 'ctl3' });
+    off.clear();
+    await renewed(1);
+    for (const host of HOSTS) await expect(takeLock(options(bob, { hosts: [host] }))).rejects.toThrow(/alice/);
+    await lock.release();
+    await (await takeLock(options(bob))).release();
+  });
+
+  test('is not got while another is at work, and lost to one who breaks it', async () => {
+    const other = await takeLock(options(bob));
+    await expect(drilling(new Set())).rejects.toThrow(/bob/);
+    await other.release();
+    const { lock, renewed } = await drilling(new Set());
+    await takeLock(options(bob, { breakLock: true }));
+    await renewed(1);
+    await expect.poll(() => lock.lost.reason as unknown).toMatchObject({ code: 'lock-held' });
+    await lock.release();
   });
 });

@@ -38,6 +38,11 @@ export interface LockOptions {
   /** Those that answered. */
   readonly sessions: ReadonlyMap<string, Session>;
   readonly breakLock?: boolean;
+  /**
+   * The owner fails hosts on purpose, and its sessions come back with them. It needs no majority, takes the lock again where it is
+   * free, and loses it to another owner only.
+   */
+  readonly failsHosts?: boolean;
   readonly ttlSeconds?: number;
 }
 
@@ -75,12 +80,12 @@ export async function takeLock(options: LockOptions): Promise<ClusterLock> {
     await releaseOn(options, record.token, taken);
     throw heldError(outcome, host);
   }
-  if (taken.length < majority) {
+  if (taken.length < majority && options.failsHosts !== true) {
     await releaseOn(options, record.token, taken);
     throw tooFew(options.hosts, taken, majority);
   }
   options.emit({ event: 'lock', state: over ? 'taken-over' : 'taken', hosts: taken });
-  return keep(options, record, { hosts: taken, majority });
+  return keep(options, record, { hosts: options.failsHosts === true ? options.hosts : taken, majority });
 }
 
 async function takeOn(
@@ -90,8 +95,11 @@ async function takeOn(
 ): Promise<'taken' | 'taken-over' | 'unreachable' | Held> {
   const session = options.sessions.get(host);
   if (session === undefined) return 'unreachable';
-  const first = await ask(session, takeScript(record, undefined));
-  if (first === 'taken') return 'taken';
+  const first = await ask(session, takeScript(record, undefined)).catch((error: unknown) => {
+    if (options.failsHosts === true && error instanceof HastackError && error.code === 'unreachable') return error.code;
+    throw error;
+  });
+  if (first === 'taken' || first === 'unreachable') return first;
   const held = parseHeld(first, host);
   const own = held.owner.machine === options.owner.machine;
   const mayTake = options.breakLock === true || held.expired || (own && options.isGone(held.owner));
@@ -134,12 +142,9 @@ async function renew(
   for (;;) {
     await clock.sleep((record.ttlSeconds * 1000) / 4, until.ended).catch(() => undefined);
     if (until.ended.aborted) return;
-    const { done } = await onHosts({}, until.hosts, async (host) => {
-      const session = options.sessions.get(host);
-      return session === undefined ? 'lost' : ask(session, renewScript(record));
-    });
+    const { done } = await onHosts({}, until.hosts, async (host) => renewOn(options, record, host));
     const kept = [...done.values()].filter((answer) => answer === 'renewed').length;
-    if (kept >= until.majority) renewed = clock.monotonic();
+    if (kept >= until.majority || options.failsHosts === true) renewed = clock.monotonic();
     const takenAway =
       [...done.values()].filter((answer) => answer === 'lost').length > until.hosts.length - until.majority;
     // Without an answer it may still be ours, but only until it would have expired.
@@ -147,6 +152,15 @@ async function renew(
     until.lost.abort(lostError());
     return;
   }
+}
+
+async function renewOn(options: LockOptions, record: LockRecord, host: string): Promise<string> {
+  if (options.failsHosts === true) {
+    const outcome = await takeOn(options, record, host);
+    return typeof outcome === 'string' ? outcome : 'lost';
+  }
+  const session = options.sessions.get(host);
+  return session === undefined ? 'lost' : ask(session, renewScript(record));
 }
 
 async function releaseOn(options: LockOptions, token: string, hosts: readonly string[]): Promise<void> {
@@ -199,7 +213,7 @@ function heldError(held: Held, host: string): HastackError {
     code: 'lock-held',
     host,
     message: `${user} on ${hostname} is at work on this cluster (${command === '' ? 'unknown command' : command}, process ${pid}) since ${since}`,
-    hint: 'Wait until it has finished. If it cannot go on, its lock expires by itself after two minutes, or take it with --break-lock.',
+    hint: 'Wait until it has finished. If it cannot go on, its lock expires by itself after two minutes, or `hastack apply --break-lock` takes it.',
   });
 }
 

@@ -1,15 +1,17 @@
 // `hastack drill`: steady state → probes → fault → hold → heal → verdict, for each drill; then the report.
 // Reports go to `<state>/reports/<run>.{json,html}`, after each drill: a run that is killed keeps those that were made.
-// An interrupted drill heals first.
+// The cluster is locked meanwhile: nobody takes a second member of a quorum away. An interrupted drill heals first.
 import { bootsInstance } from '../drills/drill.ts';
 import { allPassed, runDrills } from '../drills/engine.ts';
 import { historyEntries, withHistory, type HistoryEntry } from '../drills/history.ts';
+import { drillHosts, sessionsOn } from '../drills/hosts.ts';
 import { htmlReport } from '../drills/report/html.ts';
 import { sha256Hex } from '../lib/hash.ts';
 import type { DrillReport } from '../model/drill.ts';
 import { HastackError } from '../model/error.ts';
 import type { Bench } from '../operations/verify/bench.ts';
 import { withCloudUser } from '../phases/cloud-user.ts';
+import { withClusterLock } from '../phases/cluster-lock.ts';
 import { markDone } from '../phases/done-marks.ts';
 import { drillRun } from '../phases/drill-run.ts';
 import type { DrillOptions } from '../phases/drill-run.ts';
@@ -30,7 +32,7 @@ export interface DrillResult {
 export async function drillFlow(input: RunInput, options: DrillOptions): Promise<DrillResult> {
   return withRun(input, async (run) => {
     const specHash = sha256Hex(input.specText ?? JSON.stringify(input.cluster));
-    const measured = await measure(run, options);
+    const measured = await whileLocked(run, async (locked) => measure(locked, options));
     // Written below, and by nobody else.
     const history = readDrillHistory(run.state) as readonly HistoryEntry[];
     const report = withHistory(measured, history, specHash);
@@ -42,6 +44,24 @@ export async function drillFlow(input: RunInput, options: DrillOptions): Promise
     run.engine.emit({ event: 'run-finished', runId: run.id, ok, changed: 0, seconds, report: file });
     return { report, ok, file };
   });
+}
+
+/** A cluster manager stays at work: what it does about a fault is what is measured. */
+async function whileLocked<T>(run: Run, act: (run: Run) => Promise<T>): Promise<T> {
+  const hosts = drillHosts(run.engine.transport);
+  const wish = { sessions: sessionsOn(hosts, run.desired.lockHosts), failsHosts: true, managerStays: true };
+  try {
+    return await withClusterLock(run, wish, async (engine) =>
+      act({ ...run, engine }).catch((error: unknown) => {
+        const stopped = error instanceof HastackError && error.code === 'interrupted';
+        // Says who stopped it: the user, or the loss of the lock.
+        if (stopped && run.engine.signal?.aborted !== true) engine.signal?.throwIfAborted();
+        throw error;
+      }),
+    );
+  } finally {
+    await hosts.close();
+  }
 }
 
 async function measure(run: Run, options: DrillOptions): Promise<DrillReport> {

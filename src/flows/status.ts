@@ -105,7 +105,7 @@ async function openWatch(input: RunInput, everyMs: number | undefined) {
     clock: input.clock,
     hosts,
     look: async (session, signal) => (await questions).ask(session, signal),
-    ...(everyMs === undefined ? {} : { every: everyMs }),
+    ...(everyMs === undefined ? {} : { every: everyMs, witnesses: witnessesOf(input) }),
   });
   const close = async (): Promise<void> => watch.close();
   // Who answers and who holds the VIPs is known before all that is asked; a failure is told by the next look.
@@ -123,6 +123,14 @@ async function openWatch(input: RunInput, everyMs: number | undefined) {
     return statusOf(input, asked, views);
   };
   return { look, close };
+}
+
+/** Two, so that each of them has one too. */
+function witnessesOf({ cluster }: RunInput) {
+  return {
+    hosts: controlHosts(cluster).slice(0, 2),
+    addresses: new Map(cluster.hosts.map(({ name, sshAddress }) => [name, sshAddress])),
+  };
 }
 
 interface Questions {

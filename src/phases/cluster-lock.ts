@@ -15,6 +15,10 @@ export interface LockWish {
   readonly breakLock?: boolean;
   /** A cluster manager goes on starting services: the run does not touch them one by one. */
   readonly managerStays?: boolean;
+  /** The run fails hosts on purpose: the lock outlasts that. */
+  readonly failsHosts?: boolean;
+  /** The run holds it already, and goes on holding it. */
+  readonly held?: boolean;
 }
 
 export interface RunLock extends ClusterLock {
@@ -25,19 +29,22 @@ export interface RunLock extends ClusterLock {
 export async function lockCluster(
   run: Run,
   { sessions }: Pick<Connections, 'sessions'>,
-  { without = [], breakLock = false, managerStays = false }: LockWish = {},
+  { without = [], breakLock = false, managerStays = false, failsHosts = false, held = false }: LockWish = {},
 ): Promise<RunLock> {
   const { engine, desired, input } = run;
-  const lock = await takeLock({
-    clock: engine.clock,
-    random: engine.random,
-    emit: engine.emit,
-    owner: currentOwner(input.command, input.user),
-    isGone: isOwnerGone,
-    hosts: desired.lockHosts.filter((host) => !without.includes(host)),
-    sessions,
-    breakLock,
-  });
+  const lock = held
+    ? HELD
+    : await takeLock({
+        clock: engine.clock,
+        random: engine.random,
+        emit: engine.emit,
+        owner: currentOwner(input.command, input.user),
+        isGone: isOwnerGone,
+        hosts: desired.lockHosts.filter((host) => !without.includes(host)),
+        sessions,
+        breakLock,
+        failsHosts,
+      });
   const managing = managerStays ? undefined : managerOf(run.context.deployed);
   if (managing === undefined) return lock;
   const release = await keepAway(engine, sessions, managing);
@@ -50,6 +57,8 @@ export async function lockCluster(
     },
   };
 }
+
+const HELD: ClusterLock = { lost: new AbortController().signal, release: () => Promise.resolve() };
 
 /** The manager comes back by itself after this time, should we be killed. */
 const AWAY_SECONDS = 300;
@@ -90,11 +99,11 @@ async function keepAway(
 
 export async function withClusterLock<T>(
   run: Run,
-  connections: Connections,
+  { sessions, ...wish }: Pick<Connections, 'sessions'> & LockWish,
   act: (engine: EngineContext) => Promise<T>,
 ): Promise<T> {
   const { engine } = run;
-  const lock = await lockCluster(run, connections);
+  const lock = await lockCluster(run, { sessions }, wish);
   try {
     const signal = engine.signal === undefined ? lock.lost : AbortSignal.any([engine.signal, lock.lost]);
     return await act({ ...engine, signal });

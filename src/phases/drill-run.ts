@@ -8,13 +8,12 @@ import type { MemberStep } from '../model/member-group.ts';
 import { leadsSouthbound } from '../components/ovn-central/databases.ts';
 import type { Drill } from '../drills/drill.ts';
 import { bmcActions } from '../drills/faults/bmc-actions.ts';
-import { drillHosts } from '../drills/hosts.ts';
+import { drillHosts, sessionsOn } from '../drills/hosts.ts';
 import type { DrillHosts } from '../drills/hosts.ts';
 import type { ProbeTargets } from '../drills/probes/config.ts';
 import type { DrillRun } from '../drills/run-types.ts';
 import { HastackError } from '../model/error.ts';
 import { hostsWithRole } from '../model/cluster.ts';
-import type { Session } from '../remote/transport.ts';
 import { sh } from '../remote/shell.ts';
 import { bmcClients } from './bmc-clients.ts';
 import { trustOf } from './administrator.ts';
@@ -178,10 +177,13 @@ function queueTarget(run: Run): Pick<ProbeTargets, 'queue'> {
   };
 }
 
-/** As a person would after a power cut. */
+/** As a person would after a power cut, under the lock of the drill. */
 async function recover(run: Run, signal?: AbortSignal): Promise<void> {
   const engine = signal === undefined ? run.engine : { ...run.engine, signal };
-  const { left } = await recoverPhase({ ...run, engine }, { without: [], dryRun: false, confirm: 'agreed' });
+  const { left } = await recoverPhase(
+    { ...run, engine },
+    { without: [], dryRun: false, confirm: 'agreed', held: true },
+  );
   if (left.length === 0) return;
   throw new HastackError({
     code: 'apply-failed',
@@ -217,7 +219,7 @@ function stepFailed(step: MemberStep, stderr: string): HastackError {
 }
 
 function health(run: Run, hosts: DrillHosts): DrillRun['health'] {
-  const sessions = new Map(run.desired.hosts.map((host) => [host, sessionOn(hosts, host)]));
+  const sessions = sessionsOn(hosts, run.desired.hosts);
   const follow = followHealth(run.context, sessions);
   return async (signal) => {
     const red = (await follow(signal)).filter(({ ok }) => !ok);
@@ -228,16 +230,6 @@ function health(run: Run, hosts: DrillHosts): DrillRun['health'] {
       .filter(({ holders }) => holders.length !== 1)
       .map(({ name, holders }) => `VIP ${name} is held by ${holders.join(' and ') || 'nobody'}`);
     return { healthy: problems.length === 0, problems };
-  };
-}
-
-/** A session that is opened again after its host was gone. */
-function sessionOn(hosts: DrillHosts, host: string): Session {
-  return {
-    host,
-    run: ({ text, timeout }, signal) =>
-      hosts.run(host, text, { ...(timeout === undefined ? {} : { timeout }), signal }),
-    close: () => Promise.resolve(),
   };
 }
 

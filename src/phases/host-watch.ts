@@ -2,13 +2,17 @@
 // no other. A host that went is tried again until it is back. Read-only; ends only when it is closed.
 //
 // Whether a host is there is asked by a small question of its own: checks may take seconds, a silent host must not.
+// It is asked at once, and waited for less, when a witness no longer gets its echoes.
 import { interrupted } from '../engine/connect.ts';
 import type { Clock } from '../model/clock.ts';
 import { HastackError } from '../model/error.ts';
 import type { Session, Transport } from '../remote/transport.ts';
+import { untilSilent } from './host-echoes.ts';
 
 /** A host that says nothing for so long is away. A busy one starts `ip` in well under a second. */
 const SILENCE_MS = 4000;
+/** The same, after a witness has missed its echoes for most of a second. */
+const DOUBTED_MS = 400;
 /** Between two questions whether it is there, and who holds the VIPs. */
 const THERE_MS = 2000;
 const RETRY_MS = 1000;
@@ -35,6 +39,8 @@ export interface HostWatchOptions<T> {
   readonly look: (session: Session, signal: AbortSignal) => Promise<T>;
   /** Milliseconds between two looks at a host; absent: each is looked at once. */
   readonly every?: number;
+  /** Hosts that wait for the echoes of all others, and at which address each is asked for them. */
+  readonly witnesses?: { readonly hosts: readonly string[]; readonly addresses: ReadonlyMap<string, string> };
 }
 
 export interface HostWatch<T> {
@@ -49,7 +55,11 @@ export function isBeingAsked({ away, addresses, seen }: HostView<unknown>): bool
 }
 
 export function watchHosts<T>(options: HostWatchOptions<T>): HostWatch<T> {
-  const followed = options.hosts.map((host) => new FollowedHost(host, options));
+  const missed = (addresses: readonly string[]): void => {
+    for (const each of followed)
+      if (addresses.some((address) => address === options.witnesses?.addresses.get(each.view.host))) each.doubt?.();
+  };
+  const followed = options.hosts.map((host) => new FollowedHost(host, options, missed));
   return {
     views: () => followed.map(({ view }) => view),
     close: async () => void (await Promise.all(followed.map((each) => each.close()))),
@@ -58,13 +68,17 @@ export function watchHosts<T>(options: HostWatchOptions<T>): HostWatch<T> {
 
 class FollowedHost<T> {
   view: HostView<T>;
+  /** Has it answer now, or be away. Absent while it is not connected. */
+  doubt: (() => void) | undefined;
   private readonly options: HostWatchOptions<T>;
+  private readonly missed: (addresses: readonly string[]) => void;
   private readonly ended = new AbortController();
   private session: Session | undefined;
 
-  constructor(host: string, options: HostWatchOptions<T>) {
+  constructor(host: string, options: HostWatchOptions<T>, missed: (addresses: readonly string[]) => void) {
     this.view = { host };
     this.options = options;
+    this.missed = missed;
     void this.follow();
   }
 
@@ -108,9 +122,32 @@ class FollowedHost<T> {
           async () => ({ addresses: await this.addresses(session, signal) }),
         ),
         this.again(rest, signal, async () => ({ seen: await look(session, signal) })),
+        ...(this.options.witnesses === undefined ? [] : [this.doubted(session, signal), this.witness(session, signal)]),
       ]);
     } finally {
+      this.doubt = undefined;
       lost.abort(interrupted());
+    }
+  }
+
+  /** Rejects when it was doubted and does not answer. */
+  private async doubted(session: Session, signal: AbortSignal): Promise<void> {
+    for (;;) {
+      await new Promise<void>((resolve) => (this.doubt = resolve));
+      await this.addresses(session, signal, DOUBTED_MS);
+      signal.throwIfAborted();
+    }
+  }
+
+  private async witness(session: Session, signal: AbortSignal): Promise<void> {
+    const { clock, witnesses } = this.options;
+    if (witnesses?.hosts.includes(session.host) !== true) return;
+    const others = [...witnesses.addresses].flatMap(([host, address]) => (host === session.host ? [] : [address]));
+    for (;;) {
+      const started = clock.monotonic();
+      const { stdout } = await session.run(untilSilent(others), signal);
+      this.missed(stdout.split('\n'));
+      await clock.sleep(Math.max(0, THERE_MS - (clock.monotonic() - started)), signal);
     }
   }
 
@@ -132,10 +169,10 @@ class FollowedHost<T> {
     }
   }
 
-  private async addresses(session: Session, signal: AbortSignal): Promise<string> {
+  private async addresses(session: Session, signal: AbortSignal, withinMs = SILENCE_MS): Promise<string> {
     const answered = new AbortController();
-    const silence = this.options.clock.sleep(SILENCE_MS, answered.signal).then(
-      () => Promise.reject(silent(session.host)),
+    const silence = this.options.clock.sleep(withinMs, answered.signal).then(
+      () => Promise.reject(silent(session.host, withinMs)),
       () => '',
     );
     const answer = session.run({ text: 'ip -o address show', timeout: SILENCE_MS / 1000 }, signal);
@@ -156,11 +193,11 @@ class FollowedHost<T> {
   }
 }
 
-function silent(host: string): HastackError {
+function silent(host: string, forMs: number): HastackError {
   return new HastackError({
     code: 'unreachable',
     host,
-    message: `${host}: it has said nothing for ${SILENCE_MS / 1000} s`,
+    message: `${host}: ${forMs === DOUBTED_MS ? 'it answers neither us nor another server' : `it has said nothing for ${forMs / 1000} s`}`,
     hint: 'Is the host on and its network well?',
   });
 }

@@ -15,14 +15,14 @@ import type { Reach } from '../operations/recover/survey.ts';
 import { stuckUnits } from '../operations/recover/stuck-units.ts';
 import { awaitHealthy } from './await-healthy.ts';
 import { lockCluster } from './cluster-lock.ts';
-import type { RunLock } from './cluster-lock.ts';
+import type { LockWish, RunLock } from './cluster-lock.ts';
 import { clusterContext } from './context.ts';
 import { hostHealth, runHealthChecks, vipHolders } from './health.ts';
 import { hostPower } from './host-power.ts';
 import { managerOf } from './managed-units.ts';
 import type { Run } from './run.ts';
 
-export interface RecoverOptions {
+export interface RecoverOptions extends Pick<LockWish, 'held'> {
   readonly without: readonly string[];
   readonly dryRun: boolean;
   readonly confirm: ((proposal: Proposal) => Promise<void>) | 'agreed';
