@@ -3,11 +3,9 @@
 // Needs root, the lab's packages and python3-aiosmtpd. One lab for the whole file; the tests follow on each other.
 // HASTACK_QUIET_MINUTES=60 watches the quiet time for an hour.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { alertsOf } from '../../src/components/monitoring/alerts/all.ts';
 import { HEARTBEAT } from '../../src/components/monitoring/prometheus.ts';
 import { vantageAddress } from '../../src/lab/topology.ts';
-import { monitoredContext } from '../support/monitored-cluster.ts';
-import { CEPH_FAULTS, NOT_HERE, PACEMAKER_ROUNDS, alertRounds } from './support/alert-faults.ts';
+import { alertRounds } from './support/alert-faults.ts';
 import { Deployment, HOSTS } from './support/deployment.ts';
 import { MINUTES, until } from './support/lab-tools.ts';
 import { costOver, panelsOf, prometheusAt } from './support/monitoring-looks.ts';
@@ -76,13 +74,6 @@ it(
 
 describe('every alert', () => {
   const rounds = alertRounds(`10.${OCTET}.1.10`);
-
-  it('is fired here, in monitoring-pacemaker.test.ts or in monitoring-cloud.test.ts', () => {
-    const fired = [...rounds, ...PACEMAKER_ROUNDS].flat().flatMap(({ alerts }) => alerts);
-    const all = [...fired, ...CEPH_FAULTS.flatMap(({ alerts }) => alerts), ...Object.keys(NOT_HERE)];
-    const wanted = alertsOf(monitoredContext()).map(({ name }) => name);
-    expect(all.toSorted()).toEqual(wanted.toSorted());
-  });
 
   it.each(rounds.map((round) => ({ names: round.flatMap(({ alerts }) => alerts).join(', '), round })))(
     '$names: told by mail, and taken back',

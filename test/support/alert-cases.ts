@@ -26,6 +26,13 @@ export const GOOD_DAY: Measured = Object.fromEntries([
     `ceph_health_detail{host="ctl1",name="${check}"}`,
     '0x240',
   ]),
+  ...['ctl1', 'ctl2'].flatMap((host) => [
+    [`node_drbd_node_role_is_primary{host="${host}",node="local"}`, `${Number(host === 'ctl1')}x240`],
+    ...['local', 'remote'].map((node) => [
+      `node_drbd_disk_state_is_up_to_date{host="${host}",node="${node}"}`,
+      '1x240',
+    ]),
+  ]),
   ['hastack_instances_without_room{host="ctl1",compute="cmp1"}', '0x240'],
 ]);
 
@@ -131,6 +138,8 @@ export const ALERT_CASES: readonly AlertCase[] = [
     alert: 'HostUnclean',
     but: { 'ha_cluster_pacemaker_nodes{host="ctl1",node="cmp1",status="unclean"}': '1x20 0x220' },
   },
+  { alert: 'MirrorBehind', but: all(/up_to_date.*remote/, '0x20 1x220') },
+  { alert: 'MirrorBehind', but: all(/up_to_date{host="ctl1",node="local"/, '0x20 1x220') },
   { alert: 'StorageRefuses', but: all(/ceph_health_status/, '2x20 0x220') },
   { alert: 'StorageDiskOut', but: all(/osd_up/, '0x20 1x220') },
   { alert: 'StorageCopiesMissing', but: all(/PG_DEGRADED/, '1x20 0x220') },

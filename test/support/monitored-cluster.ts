@@ -27,7 +27,12 @@ export function monitoredCluster(): Cluster {
   };
 }
 
-export function monitoredContext(cluster = monitoredCluster()): ClusterContext {
+/** No spec gives Galera and a mirror at once, but every alert is about one of them. */
+function withMirror(cluster: Cluster): Cluster {
+  return { ...cluster, services: { ...cluster.services, drbd: { hosts: ['ctl1', 'ctl2'] } } };
+}
+
+export function monitoredContext(cluster = withMirror(monitoredCluster())): ClusterContext {
   const deployed = clusterComponents(cluster, COMPONENTS);
   return clusterContext({ cluster, deployed, identity: fakeIdentity(cluster, deployed) });
 }

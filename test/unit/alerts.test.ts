@@ -1,8 +1,8 @@
-// Alerts are about what can happen: each names a drill or a fault of the lab, has a case that promtool tries
+// Alerts are about what can happen: each has a fault that fires it on twins, and a case that promtool tries
 // (test/real/alert-rules.test.ts), and advises commands that there are.
 import { describe, expect, it } from 'vitest';
 import { alertsOf } from '../../src/components/monitoring/alerts/all.ts';
-import { DRILLS } from '../../src/drills/catalogue/registry.gen.ts';
+import { CEPH_FAULTS, MIRROR_FAULT, OWN_TESTS, PACEMAKER_ROUNDS, alertRounds } from '../real/support/alert-faults.ts';
 import { ALERT_CASES } from '../support/alert-cases.ts';
 import { monitoredContext } from '../support/monitored-cluster.ts';
 import { commandSurface } from '../support/surface.ts';
@@ -16,10 +16,9 @@ describe('alerts', () => {
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it('are fired by a drill that there is, or by a fault of the lab', () => {
-    const drills = new Set(DRILLS.map(({ name }) => name));
-    const unknown = alerts.filter(({ firedBy }) => !drills.has(firedBy) && !/^lab (shell|cut|power) /.test(firedBy));
-    expect(unknown.map(({ name, firedBy }) => `${name}: ${firedBy}`)).toEqual([]);
+  it('are fired by a fault on twins, all of them', () => {
+    const faults = [...alertRounds('').flat(), ...PACEMAKER_ROUNDS.flat(), ...CEPH_FAULTS, MIRROR_FAULT];
+    expect([...faults.flatMap((fault) => fault.alerts), ...OWN_TESTS].toSorted()).toEqual(names.toSorted());
   });
 
   it('are tried, all of them, and nothing else is', () => {

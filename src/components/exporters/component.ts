@@ -61,7 +61,8 @@ export default component({
 });
 
 function resources(ctx: HostContext): readonly Resource[] {
-  const collectors = COLLECTORS.map((name) => `--collector.${name}`);
+  const mirrored = ctx.members('drbd').some(({ name }) => name === ctx.host.name);
+  const collectors = [...COLLECTORS, ...(mirrored ? ['drbd'] : [])].map((name) => `--collector.${name}`);
   const args = [
     `--web.listen-address=${ctx.address('internal')}:${PORT}`,
     '--web.disable-exporter-metrics',

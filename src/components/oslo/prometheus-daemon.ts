@@ -6,13 +6,16 @@ import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 
+/** But for Prometheus itself, their heaps are a few MiB. With Go's 100 they spend much of their time on collecting that little. */
+const GOGC = '300';
+
 export function prometheusDaemon(ctx: HostContext, name: string, args: readonly string[]): readonly Resource[] {
   const notifies = [`unit:${name}`] as const;
   return [
     configFile(ctx, {
       path: `/etc/default/${name}`,
       format: 'env',
-      tree: { '': { ARGS: args.join(' ') } },
+      tree: { '': { ARGS: args.join(' '), ...(name === 'prometheus' ? {} : { GOGC }) } },
       notifies,
     }),
     configFile(ctx, {

@@ -2,7 +2,7 @@
 // ended together, the last one first; none hides an alert of another.
 import type { HOSTS } from './deployment.ts';
 
-type Host = (typeof HOSTS)[number];
+type Host = (typeof HOSTS)[number] | 'srv2';
 
 /** A script on hosts, or a command of `hastack lab`. */
 export type Act = { readonly on: readonly Host[]; readonly run: string } | { readonly lab: readonly string[] };
@@ -214,6 +214,13 @@ export const CEPH_FAULTS: readonly AlertFault[] = [
   unit(['StorageWithoutMajority'], ['ctl2', 'ctl3'], 'ceph-mon@$(hostname -s)'),
 ];
 
+/** Of two servers. Whether srv2 is the primary or not, it goes on without its disk. */
+export const MIRROR_FAULT: AlertFault = {
+  alerts: ['MirrorBehind'],
+  begins: on(['srv2'], 'drbdadm detach mirror'),
+  ends: on(['srv2'], 'drbdadm attach mirror'),
+};
+
 /** Twins have the disk of their machine, which is not to be filled. */
 const SMALL_FULL_DISK = `mkdir -p /run/fault && mount -t tmpfs -o size=10M fault /run/fault && cd /run/fault && mkdir lower upper work &&
 mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work fault /mnt && head -c 9900K /dev/zero >/mnt/full`;
@@ -234,8 +241,5 @@ for _ in range(1500):
     ask("POST", "exchanges/%2F/amq.default/publish", {"properties": {}, "routing_key": "fault", "payload": "x", "payload_encoding": "string"})
 END`;
 
-/** What no round shows, and why. */
-export const NOT_HERE: Readonly<Record<string, string>> = {
-  NoRoom: 'needs a whole cloud with instance-ha that is too full: no test has one',
-  AlertsUndelivered: 'has a test of its own: the mail server is away',
-};
+/** These need more than a script: a mail server that is away (monitoring.test.ts), a full cloud (monitoring-room.test.ts). */
+export const OWN_TESTS = ['AlertsUndelivered', 'NoRoom'];

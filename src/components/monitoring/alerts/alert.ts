@@ -17,7 +17,7 @@ export interface Alert {
   readonly users: string;
   /** What to do, with the command. */
   readonly remedy: string;
-  /** The drill that fires it, by name, or `lab` with a command of it. */
+  /** The fault by which a test fires it on twins (test/real/support/alert-faults.ts). Most drills heal before an alert would come. */
   readonly firedBy: string;
 }
 

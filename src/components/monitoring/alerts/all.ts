@@ -8,8 +8,11 @@ import { database } from './database.ts';
 import { hosts } from './hosts.ts';
 import { itself } from './itself.ts';
 import { messaging } from './messaging.ts';
+import { mirror } from './mirror.ts';
 import { pacemaker } from './pacemaker.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
-  return [hosts, balancers, database, messaging, pacemaker, ceph, care, itself].flatMap((alerts) => alerts(ctx));
+  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, care, itself].flatMap((alerts) =>
+    alerts(ctx),
+  );
 }

@@ -19,7 +19,7 @@ const REQUESTED: readonly Alert[] = [
     summary: 'HAProxy on {{ $labels.host }} does not answer',
     users: 'Nothing: its addresses are on another host. With the last balancer the whole cloud is gone.',
     remedy: 'hastack recover starts it again.',
-    firedBy: 'haproxy-frozen',
+    firedBy: 'lab shell ctl3 -- systemctl stop haproxy',
   },
   {
     name: 'ServerOut',
@@ -30,7 +30,7 @@ const REQUESTED: readonly Alert[] = [
     summary: '{{ $labels.proxy }} on {{ $labels.server }} gets no requests: it does not answer',
     users: 'Nothing: the others answer.',
     remedy: 'hastack recover restarts what hangs, and hastack doctor says why.',
-    firedBy: 'keystone-frozen',
+    firedBy: 'lab shell ctl3 -- systemctl stop keystone',
   },
   {
     name: 'LastServer',
@@ -40,7 +40,7 @@ const REQUESTED: readonly Alert[] = [
     summary: '{{ $labels.proxy }} has one server left',
     users: 'Nothing yet. The next failure takes it down.',
     remedy: 'hastack status shows the others, hastack recover brings them back.',
-    firedBy: 'two-controllers-off',
+    firedBy: 'lab shell ctl2 -- systemctl stop keystone, and on ctl3',
   },
   {
     name: 'NobodyServes',
@@ -60,7 +60,7 @@ const REQUESTED: readonly Alert[] = [
     summary: '{{ $value | humanizePercentage }} of the requests to {{ $labels.proxy }} fail',
     users: 'They get errors (500 to 504).',
     remedy: 'hastack doctor reads the logs of all hosts and names the cause.',
-    firedBy: 'two-controllers-off',
+    firedBy: 'lab shell ctl1 -- lock the account of Keystone in the database, while somebody logs in',
   },
   {
     name: 'RequestsWait',
@@ -107,7 +107,7 @@ function addresses(ctx: ClusterContext): readonly Alert[] {
       summary: '{{ $value }} hosts hold the address {{ $labels.address }}',
       users: 'Connections break now and then, depending on which of them answers.',
       remedy: 'hastack recover takes it from all but one.',
-      firedBy: 'keepalived-frozen',
+      firedBy: 'lab shell ctl2 -- ip address add VIP/32 dev lo, and on ctl3',
     },
   ];
 }

@@ -16,7 +16,7 @@ const NO_ROOM: Alert = {
   summary: 'if {{ $labels.compute }} dies, {{ $value }} of its instances find no room elsewhere',
   users: 'Nothing yet.',
   remedy: 'Add a compute host, or remove instances. hastack simulate says how many hosts may fail.',
-  firedBy: 'compute-lost',
+  firedBy: 'on two compute hosts, two instances that take half of the memory of one each',
 };
 
 const FORGOTTEN: readonly Alert[] = [
@@ -29,7 +29,7 @@ const FORGOTTEN: readonly Alert[] = [
     users: 'Nothing yet. When it has ended, they are refused.',
     remedy:
       'hastack rotate renews it while everything runs. One that you brought yourself: put the new one in its place, then hastack apply.',
-    firedBy: 'certificate-expired',
+    firedBy: 'lab shell ctl3 -- put a certificate for two days into /etc/hastack/tls',
   },
   tooOld('backup', {
     name: 'BackupOld',

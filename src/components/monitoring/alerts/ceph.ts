@@ -34,7 +34,7 @@ const REPORTED: readonly Alert[] = [
     summary: '{{ $labels.ceph_daemon }} of Ceph on {{ $labels.host }} is down',
     users: 'Nothing: there are copies. Writing may be slower.',
     remedy: 'hastack recover starts it again. Is its disk broken? docs/guide/recovery.md says how it is given up.',
-    firedBy: 'storage-host-off',
+    firedBy: 'lab shell ctl3 -- systemctl stop ceph-osd.target',
   },
   {
     name: 'StorageCopiesMissing',
@@ -45,7 +45,7 @@ const REPORTED: readonly Alert[] = [
     summary: 'some data in Ceph has fewer copies than it should',
     users: 'Nothing yet. Until all is copied again, another lost disk may take data with it.',
     remedy: 'hastack status shows how far it is. Remove no disk and switch off no host before it has ended.',
-    firedBy: 'storage-host-off',
+    firedBy: 'lab shell ctl3 -- systemctl stop ceph-osd.target',
   },
   {
     name: 'StorageNearlyFull',

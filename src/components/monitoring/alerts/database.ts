@@ -18,7 +18,7 @@ const ANY: readonly Alert[] = [
     summary: 'MariaDB on {{ $labels.host }} does not answer',
     users: 'Nothing, as long as the others go on.',
     remedy: 'hastack recover brings it back with the data of the others.',
-    firedBy: 'galera-writer-frozen',
+    firedBy: 'lab shell ctl3 -- systemctl stop mariadb',
   },
   {
     name: 'DatabaseRefuses',
@@ -28,7 +28,7 @@ const ANY: readonly Alert[] = [
     summary: 'no member of the database has a majority: nothing can be read or written',
     users: 'Nobody can log in, and nothing can be changed. Instances go on.',
     remedy: 'hastack recover finds the newest copy and starts from it.',
-    firedBy: 'two-controllers-off',
+    firedBy: 'lab power off ctl2, and ctl3',
   },
   {
     name: 'DatabaseHeldUp',

@@ -16,7 +16,7 @@ const ALWAYS: readonly Alert[] = [
     summary: '{{ $labels.host }} does not answer',
     users: 'Instances on it are down. The rest goes on, if the other hosts are well.',
     remedy: 'hastack status says what is left. hastack host power on {{ $labels.host }} switches it on.',
-    firedBy: 'controller-off',
+    firedBy: 'lab power off ctl3',
   },
   {
     name: 'DiskNearlyFull',
@@ -27,7 +27,7 @@ const ALWAYS: readonly Alert[] = [
     users: 'Nothing yet. When it is full, the database of this host stops, and logs end.',
     remedy:
       'hastack ssh {{ $labels.host }}, then du -xh -d 2 {{ $labels.mountpoint }} | sort -h | tail shows what takes the room.',
-    firedBy: 'disk-full',
+    firedBy: 'lab shell ctl2 -- fill a small file system at /mnt',
   },
   {
     name: 'ClockApart',
@@ -38,7 +38,7 @@ const ALWAYS: readonly Alert[] = [
     summary: 'the clock of {{ $labels.host }} is {{ $value | humanizeDuration }} off that of the others',
     users: 'Log-ins fail now and then: a token has ended, or is not valid yet.',
     remedy: 'hastack ssh {{ $labels.host }} -- chronyc tracking says what it follows. hastack apply sets it up anew.',
-    firedBy: 'clock-jump',
+    firedBy: 'lab shell ctl3 -- date --set="+20 seconds", without chrony, on a twin with a kernel of its own',
   },
   {
     name: 'PacketsLost',
@@ -48,7 +48,7 @@ const ALWAYS: readonly Alert[] = [
     summary: '{{ $labels.host }} sends {{ $value | humanizePercentage }} of its packets again',
     users: 'Everything is slower, and some requests fail.',
     remedy: 'hastack check --hosts looks at its links. A cable, a port of the switch or a duplex setting, as a rule.',
-    firedBy: 'network-lossy',
+    firedBy: 'lab loss ctl2 data 20',
   },
   {
     name: 'ServiceStopped',
@@ -74,6 +74,6 @@ function cables({ cluster }: ClusterContext): Alert {
     summary: '{{ $labels.device }} of {{ $labels.host }} has no link',
     users: 'Nothing, if the others are well: they have taken over what it did.',
     remedy: 'Look at the cable and the port of the switch. hastack status says what is left.',
-    firedBy: 'galera-writer-nic-cut',
+    firedBy: 'lab cut ctl3 management',
   };
 }

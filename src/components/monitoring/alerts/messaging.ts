@@ -16,7 +16,7 @@ export const messaging: Alerts = (ctx) =>
           summary: 'RabbitMQ on {{ $labels.host }} misses {{ $value }} of the others',
           users: 'Nothing, as long as most of them see each other. Else new instances and volumes wait.',
           remedy: 'hastack recover brings members together again.',
-          firedBy: 'rabbitmq-frozen',
+          firedBy: 'lab shell ctl3 -- systemctl stop rabbitmq-server',
         },
         {
           name: 'MessagingRefuses',

@@ -13,7 +13,7 @@ export const pacemaker: Alerts = (ctx) =>
           summary: 'no part of the Pacemaker cluster has a majority',
           users: 'Nothing that ends is started again, and no instance of a lost host elsewhere.',
           remedy: 'hastack status shows the hosts that are missing; hastack host power on HOST.',
-          firedBy: 'two-controllers-off',
+          firedBy: 'lab shell ctl2 -- systemctl stop pacemaker corosync, and on ctl3',
         },
         {
           name: 'HostUnclean',
@@ -24,6 +24,6 @@ export const pacemaker: Alerts = (ctx) =>
           users: 'Instances of this host stay off: they might run twice.',
           remedy:
             'hastack check --hosts asks its board. When the host is off for certain: stonith_admin --confirm {{ $labels.node }} on a controller.',
-          firedBy: 'compute-lost',
+          firedBy: 'lab power off ctl3, while the resource fence-ctl3 is stopped',
         },
       ];

@@ -14,7 +14,7 @@ groups:
           summary: "{{ $labels.host }} does not answer"
           users: Instances on it are down. The rest goes on, if the other hosts are well.
           remedy: hastack status says what is left. hastack host power on {{ $labels.host }} switches it on.
-          fired_by: controller-off
+          fired_by: lab power off ctl3
       - alert: DiskNearlyFull
         expr: node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.1 and node_filesystem_readonly == 0
         for: 30s
@@ -24,7 +24,7 @@ groups:
           summary: "{{ $labels.mountpoint }} of {{ $labels.host }} has {{ $value | humanizePercentage }} left"
           users: Nothing yet. When it is full, the database of this host stops, and logs end.
           remedy: hastack ssh {{ $labels.host }}, then du -xh -d 2 {{ $labels.mountpoint }} | sort -h | tail shows what takes the room.
-          fired_by: disk-full
+          fired_by: lab shell ctl2 -- fill a small file system at /mnt
       - alert: ClockApart
         expr: abs((node_time_seconds - timestamp(node_time_seconds)) - scalar(quantile(0.5, (node_time_seconds - timestamp(node_time_seconds))))) > 1
         for: 30s
@@ -34,7 +34,7 @@ groups:
           summary: the clock of {{ $labels.host }} is {{ $value | humanizeDuration }} off that of the others
           users: "Log-ins fail now and then: a token has ended, or is not valid yet."
           remedy: hastack ssh {{ $labels.host }} -- chronyc tracking says what it follows. hastack apply sets it up anew.
-          fired_by: clock-jump
+          fired_by: lab shell ctl3 -- date --set="+20 seconds", without chrony, on a twin with a kernel of its own
       - alert: PacketsLost
         expr: rate(node_netstat_Tcp_RetransSegs[1m]) / rate(node_netstat_Tcp_OutSegs[1m]) > 0.05
         for: 30s
@@ -44,7 +44,7 @@ groups:
           summary: "{{ $labels.host }} sends {{ $value | humanizePercentage }} of its packets again"
           users: Everything is slower, and some requests fail.
           remedy: hastack check --hosts looks at its links. A cable, a port of the switch or a duplex setting, as a rule.
-          fired_by: network-lossy
+          fired_by: lab loss ctl2 data 20
       - alert: ServiceStopped
         expr: hastack_unit_active == 0
         for: 1m
@@ -64,7 +64,7 @@ groups:
           summary: "{{ $labels.device }} of {{ $labels.host }} has no link"
           users: "Nothing, if the others are well: they have taken over what it did."
           remedy: Look at the cable and the port of the switch. hastack status says what is left.
-          fired_by: galera-writer-nic-cut
+          fired_by: lab cut ctl3 management
       - alert: AddressGone
         expr: absent(node_network_address_info{address="10.10.1.10"}) or absent(node_network_address_info{address="10.10.10.10"})
         for: 15s
@@ -84,7 +84,7 @@ groups:
           summary: "{{ $value }} hosts hold the address {{ $labels.address }}"
           users: Connections break now and then, depending on which of them answers.
           remedy: hastack recover takes it from all but one.
-          fired_by: keepalived-frozen
+          fired_by: lab shell ctl2 -- ip address add VIP/32 dev lo, and on ctl3
       - alert: BalancerStopped
         expr: up{job="haproxy"} == 0
         for: 15s
@@ -94,7 +94,7 @@ groups:
           summary: HAProxy on {{ $labels.host }} does not answer
           users: "Nothing: its addresses are on another host. With the last balancer the whole cloud is gone."
           remedy: hastack recover starts it again.
-          fired_by: haproxy-frozen
+          fired_by: lab shell ctl3 -- systemctl stop haproxy
       - alert: ServerOut
         expr: label_replace(min by (proxy, server) (haproxy_server_status{state="DOWN", server!~".*-unchecked"}) == 1, "host", "$1", "server", "(.*)")
         for: 1m
@@ -104,7 +104,7 @@ groups:
           summary: "{{ $labels.proxy }} on {{ $labels.server }} gets no requests: it does not answer"
           users: "Nothing: the others answer."
           remedy: hastack recover restarts what hangs, and hastack doctor says why.
-          fired_by: keystone-frozen
+          fired_by: lab shell ctl3 -- systemctl stop keystone
       - alert: LastServer
         expr: sum by (proxy) (max by (proxy, server) (haproxy_server_status{state="UP", server!~".*-unchecked"})) == 1 and count by (proxy) (max by (proxy, server) (haproxy_server_status{state="UP", server!~".*-unchecked"})) > 1
         for: 30s
@@ -114,7 +114,7 @@ groups:
           summary: "{{ $labels.proxy }} has one server left"
           users: Nothing yet. The next failure takes it down.
           remedy: hastack status shows the others, hastack recover brings them back.
-          fired_by: two-controllers-off
+          fired_by: lab shell ctl2 -- systemctl stop keystone, and on ctl3
       - alert: NobodyServes
         expr: sum by (proxy) (max by (proxy, server) (haproxy_server_status{state="UP", server!~".*-unchecked"})) == 0
         for: 15s
@@ -134,7 +134,7 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.proxy }} fail"
           users: They get errors (500 to 504).
           remedy: hastack doctor reads the logs of all hosts and names the cause.
-          fired_by: two-controllers-off
+          fired_by: lab shell ctl1 -- lock the account of Keystone in the database, while somebody logs in
       - alert: RequestsWait
         expr: max by (proxy) (haproxy_backend_current_queue) > 0
         for: 30s
@@ -154,7 +154,7 @@ groups:
           summary: MariaDB on {{ $labels.host }} does not answer
           users: Nothing, as long as the others go on.
           remedy: hastack recover brings it back with the data of the others.
-          fired_by: galera-writer-frozen
+          fired_by: lab shell ctl3 -- systemctl stop mariadb
       - alert: DatabaseRefuses
         expr: max(mysql_global_status_wsrep_cluster_status) == 0
         for: 15s
@@ -164,7 +164,7 @@ groups:
           summary: "no member of the database has a majority: nothing can be read or written"
           users: Nobody can log in, and nothing can be changed. Instances go on.
           remedy: hastack recover finds the newest copy and starts from it.
-          fired_by: two-controllers-off
+          fired_by: lab power off ctl2, and ctl3
       - alert: DatabaseHeldUp
         expr: rate(mysql_global_status_wsrep_flow_control_paused_ns[1m]) / 1e9 > 0.1
         for: 15s
@@ -204,7 +204,7 @@ groups:
           summary: RabbitMQ on {{ $labels.host }} misses {{ $value }} of the others
           users: Nothing, as long as most of them see each other. Else new instances and volumes wait.
           remedy: hastack recover brings members together again.
-          fired_by: rabbitmq-frozen
+          fired_by: lab shell ctl3 -- systemctl stop rabbitmq-server
       - alert: MessagingRefuses
         expr: max by (host) ({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark"}) == 1
         for: 15s
@@ -234,7 +234,7 @@ groups:
           summary: the certificate {{ $labels.file }} on {{ $labels.host }} ends in {{ $value | humanize }} days
           users: Nothing yet. When it has ended, they are refused.
           remedy: "hastack rotate renews it while everything runs. One that you brought yourself: put the new one in its place, then hastack apply."
-          fired_by: certificate-expired
+          fired_by: lab shell ctl3 -- put a certificate for two days into /etc/hastack/tls
       - alert: BackupOld
         expr: time() - (max(hastack_done_seconds{what="backup"}) or min(hastack_done_seconds{what="watched"})) > 93600
         for: 15s
