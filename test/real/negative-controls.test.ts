@@ -2,8 +2,10 @@
 // nothing. Killed in the middle: what they cut is whole again.
 // Needs root and the lab's packages. One lab for the whole file; the tests follow on each other.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { LOCK_DIRECTORY } from '../../src/engine/lock-script.ts';
+import { isOn } from '../../src/lab/power.ts';
 import type { DrillReport, DrillResult } from '../../src/model/drill.ts';
-import { Deployment } from './support/deployment.ts';
+import { Deployment, HOSTS } from './support/deployment.ts';
 import { underDyingServers } from './support/dying-servers.ts';
 import { MINUTES, until } from './support/lab-tools.ts';
 import { missingKeys } from '../support/surface.ts';
@@ -112,6 +114,29 @@ describe('with its protection', () => {
       expect(awayOf(killed, 'http-get')).toBeLessThan(3);
     },
     8 * MINUTES,
+  );
+});
+
+describe('a drill that has switched a host off', () => {
+  it(
+    'holds a colleague back until it has ended',
+    async () => {
+      const drilling = cluster.cli(['drill', '--lab', '--yes', 'controller-off']);
+      const lab = await cluster.lab();
+      const anyOff = async () => (await Promise.all(HOSTS.map(async (host) => isOn(lab, host)))).includes(false);
+      await until('a host is off', 240, anyOff);
+      const { code, stderr } = await cluster.cli(['drill', '--lab', '--yes', 'haproxy-killed']);
+      expect([code, stderr]).toEqual([5, expect.stringContaining('is at work on this cluster (drill')]);
+      expect((await drilling).code).toBe(0);
+      expect([...(await cluster.onAll(`ls ${LOCK_DIRECTORY}`)).values()]).toEqual(HOSTS.map(() => 'guard\n'));
+    },
+    9 * MINUTES,
+  );
+
+  it(
+    'recovers the cluster under its own lock',
+    async () => expect((await cluster.cli(['drill', '--lab', '--yes', 'power-cut-total'])).code).toBe(0),
+    9 * MINUTES,
   );
 });
 

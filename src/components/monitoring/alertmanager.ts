@@ -34,7 +34,9 @@ export function alertmanagerYml(ctx: ClusterContext): string {
       group_by: ['alertname'],
       // What one failure raises comes as one message.
       group_wait: '5s',
-      group_interval: '1m',
+      // No multiple of the 15 s at which alerts arrive. Else each Alertmanager looks just before or just after, and one that saw
+      // the older state tells it again: an alert that is over.
+      group_interval: '41s500ms',
       repeat_interval: '12h',
       ...(heartbeat === undefined ? {} : { routes: [beat()] }),
     },

@@ -6,7 +6,7 @@ route:
   group_by:
     - alertname
   group_wait: 5s
-  group_interval: 1m
+  group_interval: 41s500ms
   repeat_interval: 12h
   routes:
     - receiver: Heartbeat
