@@ -3,48 +3,16 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { signaturePage, signaturesIndex } from './signature-page.ts';
-import { AGENTS } from './testing/agents.samples.ts';
-import { CLASSES } from './testing/classes.samples.ts';
-import { COMPUTE } from './testing/compute.samples.ts';
-import { DATABASE } from './testing/database.samples.ts';
-import { EDGE } from './testing/edge.samples.ts';
-import { INFRASTRUCTURE } from './testing/infrastructure.samples.ts';
-import { INSTANCES } from './testing/instances.samples.ts';
-import { MEMBERSHIP } from './testing/membership.samples.ts';
-import { MESSAGING } from './testing/messaging.samples.ts';
-import { REFUSALS } from './testing/refusals.samples.ts';
-import { REQUESTS } from './testing/requests.samples.ts';
+import type { LogSamples } from './testing/samples.ts';
 import { SIGNATURES, scanText } from './testing/scan-text.ts';
-import { SERVICES } from './testing/services.samples.ts';
-import { LEFT_UNDONE } from './testing/left-undone.samples.ts';
-import { STATE } from './testing/state.samples.ts';
-import { STORE } from './testing/store.samples.ts';
-import { SYSTEM } from './testing/system.samples.ts';
-import { TOOLS } from './testing/tools.samples.ts';
-import { UNITS } from './testing/units.samples.ts';
-import { WORKERS } from './testing/workers.samples.ts';
 
-const SAMPLES = {
-  ...INFRASTRUCTURE,
-  ...LEFT_UNDONE,
-  ...STATE,
-  ...SERVICES,
-  ...DATABASE,
-  ...EDGE,
-  ...MESSAGING,
-  ...MEMBERSHIP,
-  ...STORE,
-  ...COMPUTE,
-  ...AGENTS,
-  ...SYSTEM,
-  ...REFUSALS,
-  ...REQUESTS,
-  ...INSTANCES,
-  ...TOOLS,
-  ...WORKERS,
-  ...UNITS,
-  ...CLASSES,
-};
+const TESTING = new URL('testing/', import.meta.url);
+const tables = await Promise.all(
+  readdirSync(TESTING)
+    .filter((name) => name.endsWith('.samples.ts'))
+    .map(async (name) => Object.values((await import(new URL(name, TESTING).pathname)) as Record<string, LogSamples>)),
+);
+const SAMPLES: LogSamples = Object.fromEntries(tables.flat().flatMap((table) => Object.entries(table)));
 const DOCS = '../../docs/reference/signatures';
 
 function found(text: string): readonly string[] {

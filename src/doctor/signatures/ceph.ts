@@ -177,8 +177,8 @@ const signatures: readonly Signature[] = [
     layer: 'storage',
     title: 'A Ceph monitor has no room on its disk',
     pattern:
-      /reached critical levels of available space on|MON_DISK_(?:LOW|CRIT|BIG)|mons? (?:\S+ )?(?:is|are) (?:very )?low on available space/,
-    hints: ['reached critical levels of available', 'MON_DISK_', 'low on available space'],
+      /reached (?:critical|concerning) levels of available (?:storage )?space|MON_DISK_(?:LOW|CRIT|BIG)|mons? (?:\S+ )?(?:is|are) (?:very )?low on available space/,
+    hints: [' levels of available ', 'MON_DISK_', 'low on available space'],
     says: 'a Ceph monitor has no room on its disk',
     symptom: 'At 5 % free it stops itself; when two of three do, all of Ceph does.',
     meaning: 'Logs, images or its own database fill the file system of /var/lib/ceph/mon.',

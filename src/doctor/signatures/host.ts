@@ -202,6 +202,7 @@ const signatures: readonly Signature[] = [
     now: [
       '`grep "open files" /proc/$(pidof PROGRAM)/limits; ls /proc/$(pidof PROGRAM)/fd | wc -l`',
       '`systemctl edit NAME`: `[Service]` `LimitNOFILE=65536`, then restart it, one host after the other',
+      'When the line speaks of inotify: `sysctl -w fs.inotify.max_user_instances=1024`, and the same in /etc/sysctl.d',
     ],
     prevent: 'Size the limit for all clients on one surviving host.',
     source: 'errno(3); RabbitMQ: production checklist, open file handles',

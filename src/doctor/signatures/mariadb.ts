@@ -211,7 +211,7 @@ const signatures: readonly Signature[] = [
     layer: 'service',
     title: 'The tables of a service are missing or too old',
     pattern:
-      /\((?:1146|1054|1049), ["'](?<what>(?:Table|Unknown column|Unknown database) [^"]*?)["']\)|Table '(?!mysql\.)(?<table>[\w.]+)' doesn't exist|Unknown column '(?<column>[\w.]+)' in/,
+      /\((?:1146|1054|1049), ["'](?<what>(?:Table|Unknown column|Unknown database) [^"]*?)["']\)|Table '(?!mysql\.)(?<table>[\w.]+)' doesn't exist(?! in engine)|Unknown column '(?<column>[\w.]+)' in/,
     hints: ['(1146, ', '(1054, ', '(1049, ', "' doesn't exist", "Unknown column '"],
     says: 'the database lacks what a service needs: {what}{table}{column}',
     symptom: 'Every request to this service fails with 500.',

@@ -3,48 +3,86 @@ import balancing from './balancing.ts';
 import blockStorage from './block-storage.ts';
 import brokers from './brokers.ts';
 import ceph from './ceph.ts';
+import cephClients from './ceph-clients.ts';
+import cephDaemons from './ceph-daemons.ts';
 import cephHealth from './ceph-health.ts';
+import cephWarnings from './ceph-warnings.ts';
+import cephadm from './cephadm.ts';
+import cinderSetup from './cinder-setup.ts';
 import cluster from './cluster.ts';
 import clusterTools from './cluster-tools.ts';
+import corosyncMembers from './corosync-members.ts';
 import corosyncSetup from './corosync-setup.ts';
 import databaseClients from './database-clients.ts';
 import databaseFiles from './database-files.ts';
+import databaseLimits from './database-limits.ts';
+import databaseStart from './database-start.ts';
 import deployers from './deployers.ts';
 import drbd from './drbd.ts';
+import drbdSetup from './drbd-setup.ts';
 import drbdStatus from './drbd-status.ts';
 import encryption from './encryption.ts';
 import exceptions from './exceptions.ts';
 import execution from './execution.ts';
+import fenceAgents from './fence-agents.ts';
 import firstStart from './first-start.ts';
 import galera from './galera.ts';
 import galeraJoin from './galera-join.ts';
+import galeraMember from './galera-member.ts';
+import galeraTransfer from './galera-transfer.ts';
+import glance from './glance.ts';
 import guests from './guests.ts';
 import haproxyLines from './haproxy-lines.ts';
 import haproxySetup from './haproxy-setup.ts';
+import haproxyTraffic from './haproxy-traffic.ts';
+import heat from './heat.ts';
+import horizon from './horizon.ts';
 import host from './host.ts';
 import identity from './identity.ts';
 import instances from './instances.ts';
+import keepalivedInstances from './keepalived-instances.ts';
 import keepalivedSetup from './keepalived-setup.ts';
 import kernel from './kernel.ts';
+import keystoneLogIn from './keystone-log-in.ts';
 import leftUndone from './left-undone.ts';
 import libvirt from './libvirt.ts';
+import libvirtRemote from './libvirt-remote.ts';
 import mariadb from './mariadb.ts';
 import masakari from './masakari.ts';
+import masakariSetup from './masakari-setup.ts';
 import messaging from './messaging.ts';
 import network from './network.ts';
 import neutron from './neutron.ts';
 import neutronAgents from './neutron-agents.ts';
 import neutronParts from './neutron-parts.ts';
+import neutronRefusals from './neutron-refusals.ts';
 import neutronRequests from './neutron-requests.ts';
+import neutronRouting from './neutron-routing.ts';
+import neutronServer from './neutron-server.ts';
+import neutronWiring from './neutron-wiring.ts';
 import nova from './nova.ts';
 import novaGuests from './nova-guests.ts';
 import novaHosts from './nova-hosts.ts';
+import novaMoves from './nova-moves.ts';
+import novaPorts from './nova-ports.ts';
+import novaRefusals from './nova-refusals.ts';
+import novaSettings from './nova-settings.ts';
+import novaVolumes from './nova-volumes.ts';
 import octavia from './octavia.ts';
+import octaviaBuilding from './octavia-building.ts';
 import openstack from './openstack.ts';
+import ovnSetup from './ovn-setup.ts';
 import ovs from './ovs.ts';
+import ovsDatapath from './ovs-datapath.ts';
 import pacemaker from './pacemaker.ts';
+import pacemakerRecovery from './pacemaker-recovery.ts';
+import placement from './placement.ts';
 import proxy from './proxy.ts';
+import qemuDisks from './qemu-disks.ts';
+import qemuHardware from './qemu-hardware.ts';
 import rabbitmqClients from './rabbitmq-clients.ts';
+import rabbitmqFiles from './rabbitmq-files.ts';
+import rabbitmqQueues from './rabbitmq-queues.ts';
 import rabbitmqStart from './rabbitmq-start.ts';
 import rabbitmqTools from './rabbitmq-tools.ts';
 import requests from './requests.ts';
@@ -56,6 +94,7 @@ import storageServices from './storage-services.ts';
 import stores from './stores.ts';
 import system from './system.ts';
 import units from './units.ts';
+import volumeDevices from './volume-devices.ts';
 import volumes from './volumes.ts';
 import webServers from './web-servers.ts';
 import workers from './workers.ts';
@@ -66,48 +105,86 @@ export const SIGNATURE_FAMILIES = [
   blockStorage,
   brokers,
   ceph,
+  cephClients,
+  cephDaemons,
   cephHealth,
+  cephWarnings,
+  cephadm,
+  cinderSetup,
   cluster,
   clusterTools,
+  corosyncMembers,
   corosyncSetup,
   databaseClients,
   databaseFiles,
+  databaseLimits,
+  databaseStart,
   deployers,
   drbd,
+  drbdSetup,
   drbdStatus,
   encryption,
   exceptions,
   execution,
+  fenceAgents,
   firstStart,
   galera,
   galeraJoin,
+  galeraMember,
+  galeraTransfer,
+  glance,
   guests,
   haproxyLines,
   haproxySetup,
+  haproxyTraffic,
+  heat,
+  horizon,
   host,
   identity,
   instances,
+  keepalivedInstances,
   keepalivedSetup,
   kernel,
+  keystoneLogIn,
   leftUndone,
   libvirt,
+  libvirtRemote,
   mariadb,
   masakari,
+  masakariSetup,
   messaging,
   network,
   neutron,
   neutronAgents,
   neutronParts,
+  neutronRefusals,
   neutronRequests,
+  neutronRouting,
+  neutronServer,
+  neutronWiring,
   nova,
   novaGuests,
   novaHosts,
+  novaMoves,
+  novaPorts,
+  novaRefusals,
+  novaSettings,
+  novaVolumes,
   octavia,
+  octaviaBuilding,
   openstack,
+  ovnSetup,
   ovs,
+  ovsDatapath,
   pacemaker,
+  pacemakerRecovery,
+  placement,
   proxy,
+  qemuDisks,
+  qemuHardware,
   rabbitmqClients,
+  rabbitmqFiles,
+  rabbitmqQueues,
   rabbitmqStart,
   rabbitmqTools,
   requests,
@@ -119,6 +196,7 @@ export const SIGNATURE_FAMILIES = [
   stores,
   system,
   units,
+  volumeDevices,
   volumes,
   webServers,
   workers,
@@ -130,48 +208,86 @@ export type SignatureFamily =
   | 'block-storage'
   | 'brokers'
   | 'ceph'
+  | 'ceph-clients'
+  | 'ceph-daemons'
   | 'ceph-health'
+  | 'ceph-warnings'
+  | 'cephadm'
+  | 'cinder-setup'
   | 'cluster'
   | 'cluster-tools'
+  | 'corosync-members'
   | 'corosync-setup'
   | 'database-clients'
   | 'database-files'
+  | 'database-limits'
+  | 'database-start'
   | 'deployers'
   | 'drbd'
+  | 'drbd-setup'
   | 'drbd-status'
   | 'encryption'
   | 'exceptions'
   | 'execution'
+  | 'fence-agents'
   | 'first-start'
   | 'galera'
   | 'galera-join'
+  | 'galera-member'
+  | 'galera-transfer'
+  | 'glance'
   | 'guests'
   | 'haproxy-lines'
   | 'haproxy-setup'
+  | 'haproxy-traffic'
+  | 'heat'
+  | 'horizon'
   | 'host'
   | 'identity'
   | 'instances'
+  | 'keepalived-instances'
   | 'keepalived-setup'
   | 'kernel'
+  | 'keystone-log-in'
   | 'left-undone'
   | 'libvirt'
+  | 'libvirt-remote'
   | 'mariadb'
   | 'masakari'
+  | 'masakari-setup'
   | 'messaging'
   | 'network'
   | 'neutron'
   | 'neutron-agents'
   | 'neutron-parts'
+  | 'neutron-refusals'
   | 'neutron-requests'
+  | 'neutron-routing'
+  | 'neutron-server'
+  | 'neutron-wiring'
   | 'nova'
   | 'nova-guests'
   | 'nova-hosts'
+  | 'nova-moves'
+  | 'nova-ports'
+  | 'nova-refusals'
+  | 'nova-settings'
+  | 'nova-volumes'
   | 'octavia'
+  | 'octavia-building'
   | 'openstack'
+  | 'ovn-setup'
   | 'ovs'
+  | 'ovs-datapath'
   | 'pacemaker'
+  | 'pacemaker-recovery'
+  | 'placement'
   | 'proxy'
+  | 'qemu-disks'
+  | 'qemu-hardware'
   | 'rabbitmq-clients'
+  | 'rabbitmq-files'
+  | 'rabbitmq-queues'
   | 'rabbitmq-start'
   | 'rabbitmq-tools'
   | 'requests'
@@ -183,6 +299,7 @@ export type SignatureFamily =
   | 'stores'
   | 'system'
   | 'units'
+  | 'volume-devices'
   | 'volumes'
   | 'web-servers'
   | 'workers'

@@ -125,8 +125,8 @@ const signatures: readonly Signature[] = [
     layer: 'identity',
     title: 'Keystone does not get on with the directory of users',
     pattern:
-      /ldap\.(?<what>SERVER_DOWN|INVALID_CREDENTIALS|TIMEOUT|CONNECT_ERROR|NO_SUCH_OBJECT)|ldappool\.\w*(?<pool>MaxConnectionReached)\w*|Can't contact LDAP server/,
-    hints: ['ldap.', 'ldappool.', "Can't contact LDAP server"],
+      /ldap\.(?<what>SERVER_DOWN|INVALID_CREDENTIALS|TIMEOUT|CONNECT_ERROR|NO_SUCH_OBJECT)|ldappool\.\w*(?<pool>MaxConnectionReached)\w*|Can't contact LDAP server|Unable to establish a connection to LDAP Server/,
+    hints: ['ldap.', 'ldappool.', "Can't contact LDAP server", 'connection to LDAP Server'],
     says: 'LDAP: {what}{pool}',
     symptom: 'Users of that domain cannot log in; services can.',
     meaning:

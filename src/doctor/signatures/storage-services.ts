@@ -189,8 +189,8 @@ const signatures: readonly Signature[] = [
     layer: 'service',
     title: 'Nova does not start the instances of load balancers',
     pattern:
-      /Failed to build compute instance due to: ?(?<why>[^\n]{0,120})|ComputeWaitTimeoutException|Waiting for compute to go active timeout/,
-    hints: ['Failed to build compute instance', 'ComputeWaitTimeout', 'compute to go active timeout'],
+      /Failed to build compute instance due to: ?(?<why>[^\n]{0,120})|ComputeWaitTimeoutException|Waiting for compute (?:id \S+ )?to go active timeout/,
+    hints: ['Failed to build compute instance', 'ComputeWaitTimeout', 'to go active timeout'],
     says: 'an amphora was not started: {why}',
     symptom: 'Load balancers end in ERROR.',
     meaning:

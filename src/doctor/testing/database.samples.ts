@@ -144,7 +144,7 @@ export const DATABASE: LogSamples = {
       `${OSLO}(pymysql.err.ProgrammingError) (1146, "Table 'nova_api.cell_mappings' doesn't exist")`,
       `${OSLO}(pymysql.err.OperationalError) (1054, "Unknown column 'services.uuid' in 'field list'")`,
     ],
-    good: [`${OSLO}volume doesn't exist`],
+    good: [`${OSLO}volume doesn't exist`, `${OSLO}(1932, "Table 'nova.services' doesn't exist in engine")`],
   },
   'database.read-only': {
     bad: [

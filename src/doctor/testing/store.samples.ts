@@ -60,6 +60,7 @@ export const STORE: LogSamples = {
   'ceph.monitor-disk': {
     bad: [
       `${D}-1 mon.a@0(leader) e3 reached critical levels of available space on local monitor storage -- shutdown!`,
+      `${D}-1 warning: monitor data filesystem reached concerning levels of available storage space (available: 9% 2 GiB)`,
       `${MON}[WRN] Health check failed: mon a is low on available space (MON_DISK_LOW)`,
     ],
     good: [`${MON}[INF] Health check cleared: MON_DOWN`],

@@ -1,0 +1,162 @@
+// cephadm and ceph-volume: hosts that cannot be added, daemons that are not placed, upgrades that stop.
+import type { Signature } from '../signature.ts';
+
+const signatures: readonly Signature[] = [
+  {
+    id: 'ceph.daemon-failed',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'A container of cephadm does not run',
+    pattern: /\b(?<count>\d+) failed cephadm daemon\(s\)/,
+    hints: ['failed cephadm daemon(s)'],
+    says: '{count} daemons of cephadm have failed',
+    symptom: 'HEALTH_WARN; the rest depends on the daemon.',
+    meaning:
+      'Its unit failed too often and systemd gave up: a dead disk under an OSD, a port that is taken (node-exporter, grafana), an image that cannot be pulled, or the remains of a daemon that was removed.',
+    now: [
+      '`ceph health detail`; on its host `cephadm logs --name NAME`',
+      '`ceph orch daemon restart NAME`, or `ceph orch daemon redeploy NAME`',
+    ],
+    prevent: 'No second node-exporter from packages on these hosts; a registry that all of them reach.',
+    source: 'Ceph 16.2.15: mgr/cephadm/serve.py',
+  },
+  {
+    id: 'ceph.host-without-ssh',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'cephadm cannot log in to a host',
+    pattern:
+      /Can't communicate with remote host `(?<peer>[^`]+)`|(?:Error E[A-Z]+|OrchestratorError|HostConnectionError): Failed to connect to (?<host>[\w.-]+) \([\w.:-]+\)\./,
+    hints: ["Can't communicate with remote host", ': Failed to connect to '],
+    says: 'cephadm does not reach {peer}{host} by SSH',
+    symptom: 'The host cannot be added or is shown as offline; its daemons run on.',
+    meaning:
+      'The key of the cluster is not in authorized_keys there, or root may not log in; the address is wrong or the host is down; or python3 is missing.',
+    now: [
+      '`ceph cephadm get-pub-key > ceph.pub`; `ssh-copy-id -f -i ceph.pub root@HOST`',
+      '`ceph cephadm check-host HOST`; a wrong address: `ceph orch host set-addr HOST ADDRESS`',
+      'Another user, with sudo without a password: `ceph cephadm set-user USER`',
+    ],
+    prevent: 'Add hosts with their address; let configuration management keep that key.',
+    source: 'Ceph: src/pybind/mgr/cephadm/serve.py, ssh.py',
+  },
+  {
+    id: 'ceph.service-not-placed',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'cephadm cannot carry out the specification of a service',
+    pattern:
+      /Failed to apply \d+ service\(s\): (?<service>[\w.,-]+)|Failed to place \d+ daemon\(s\)|Cannot place .{1,300}?: (?<why>Unknown hosts|No matching hosts)/,
+    hints: [' service(s): ', 'Failed to place ', 'Cannot place '],
+    says: 'cephadm cannot place {service} {why}',
+    symptom: 'Daemons that were asked for do not appear.',
+    meaning:
+      'The placement names a host or label that cephadm does not have (removed, or short name against full name); or the port of the daemon is taken there.',
+    now: [
+      '`ceph health detail`; `ceph orch host ls`',
+      '`ceph orch ls --export > spec.yml`, mend the placement, `ceph orch apply -i spec.yml --dry-run`, then without it',
+    ],
+    prevent: 'Place by labels, not by names.',
+    source: 'Ceph 16.2.15: mgr/cephadm/serve.py, schedule.py',
+  },
+  {
+    id: 'ceph.no-orchestrator',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'The manager has no orchestrator',
+    pattern: /No orchestrator configured/,
+    hints: ['No orchestrator configured'],
+    says: '`ceph orch` has nothing behind it',
+    symptom: 'Every `ceph orch` command fails.',
+    meaning:
+      'The cluster was not made by cephadm (packages, ceph-ansible, Proxmox) and has none. If it was, the module is off or failed to load when the manager started.',
+    now: [
+      '`ceph mgr module ls`; look for a traceback of cephadm in the log of the active manager',
+      'Only in a cluster of cephadm: `ceph mgr module enable cephadm`; `ceph orch set backend cephadm`',
+    ],
+    prevent: 'Manage a cluster with the tool that made it.',
+    source: 'Ceph 16.2.15: mgr/orchestrator/_interface.py',
+  },
+  {
+    id: 'ceph.host-unfit',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'A host does not pass the checks of cephadm',
+    pattern:
+      /(?<why>hostname "[^"]+" does not match expected hostname "[^"]+"|hostname is a fully qualified domain name|No time synchronization is active|No container engine binary found)/,
+    hints: [
+      'does not match expected hostname',
+      'hostname is a fully qualified',
+      'No time synchronization is active',
+      'No container engine binary found',
+    ],
+    says: 'cephadm refuses a host: {why}',
+    symptom: 'Bootstrap or `ceph orch host add` fails.',
+    meaning: 'cephadm wants the very name that `hostname` prints, a running time service, and Podman or Docker.',
+    now: [
+      'On the host: `hostname`; `cephadm check-host`',
+      'Add it by that name: `ceph orch host add NAME ADDRESS`; bootstrap with a full name needs `--allow-fqdn-hostname`',
+      '`cephadm prepare-host` installs what is missing',
+    ],
+    prevent: 'Short names on all hosts, or full names on all.',
+    source: 'Ceph 16.2.15: cephadm',
+  },
+  {
+    id: 'ceph.monitor-network-unknown',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'cephadm finds no network for a monitor',
+    pattern:
+      /Must set public_network config option|Filtered out host (?<peer>[\w.-]+): does not belong to mon public_network|Cannot infer CIDR network\. Pass/,
+    hints: ['Must set public_network', 'does not belong to mon public_network', 'Cannot infer CIDR network.'],
+    says: 'no address for a monitor {peer}',
+    symptom: 'Fewer monitors than asked for, or bootstrap stops.',
+    meaning:
+      '`public_network` is not set for the monitors or lacks the subnet of this host. At bootstrap: `--mon-ip` is no address of this host.',
+    now: [
+      '`ip -br address` on the host; `ceph config get mon public_network`',
+      '`ceph config set mon public_network CIDR,CIDR`',
+    ],
+    prevent: 'List every subnet that may have monitors.',
+    source: 'Ceph 16.2.15: cephadm, mgr/cephadm/serve.py, services/cephadmservice.py',
+  },
+  {
+    id: 'ceph.upgrade-paused',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'An upgrade by cephadm has stopped',
+    pattern:
+      /\b(?<why>UPGRADE_(?:NO_STANDBY_MGR|FAILED_PULL|REDEPLOY_DAEMON|BAD_TARGET_VERSION|EXCEPTION))\b(?! \(was)|Upgrade: (?:failed to pull target image|Need standby mgr daemon)$/,
+    hints: ['UPGRADE_', 'Upgrade: failed to pull', 'Upgrade: Need standby'],
+    says: 'the upgrade of Ceph is paused: {why}',
+    symptom: 'Daemons of two releases run side by side.',
+    meaning:
+      'FAILED_PULL: a host does not reach the registry, or the tag does not exist. NO_STANDBY_MGR: there is one manager only. REDEPLOY_DAEMON: a daemon did not start with the new image.',
+    now: [
+      '`ceph orch upgrade status`; `ceph health detail`; `ceph log last cephadm`',
+      'On the host: `cephadm --image IMAGE pull`. One manager: `ceph orch apply mgr 2`',
+      '`ceph orch upgrade resume`',
+    ],
+    prevent: '`ceph orch upgrade check --image IMAGE` first.',
+    source: 'Ceph 16.2.15: mgr/cephadm/upgrade.py',
+  },
+  {
+    id: 'ceph.disk-has-partition-table',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'A disk for a new OSD has a partition table',
+    pattern: /GPT headers found, they must be removed on: (?<disk>\S+)/,
+    hints: ['GPT headers found'],
+    says: '{disk} has a partition table',
+    symptom: 'No OSD is made on it.',
+    meaning: 'The disk was used before. ceph-volume takes no whole disk with a GPT, even an empty one.',
+    now: [
+      '`lsblk -f /dev/DISK`: is it the right one, and unused?',
+      '`ceph-volume lvm zap --destroy /dev/DISK` or `sgdisk --zap-all /dev/DISK`: both destroy what is on it',
+    ],
+    prevent: 'Wipe disks before they are given to Ceph.',
+    source: 'Ceph 16.2.15: ceph_volume/util/arg_validators.py',
+  },
+];
+
+export default signatures;

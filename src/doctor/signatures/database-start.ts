@@ -1,0 +1,141 @@
+// MariaDB and MySQL: option files, logs and tablespaces with which the server does not start.
+import type { Signature } from '../signature.ts';
+
+const DOWN = 'MariaDB does not start on this host.';
+const MEMBER =
+  'While other Galera members are healthy, take a full copy from them: `systemctl stop mariadb; mv /var/lib/mysql /var/lib/mysql.old; install -d -o mysql -g mysql /var/lib/mysql; systemctl start mariadb`';
+
+const signatures: readonly Signature[] = [
+  {
+    id: 'database.option-file-broken',
+    severity: 'critical',
+    layer: 'database',
+    title: 'An option file cannot be read as one',
+    pattern: /(?:Found option without preceding group|Wrong group definition) in config file:? (?<file>\S+)/,
+    hints: ['without preceding group', 'Wrong group definition'],
+    says: '{file} has no proper group heading',
+    symptom: 'Neither the server nor its clients start.',
+    meaning:
+      'An option stands above the first heading such as [mysqld], a bracket is missing, or an editor put a byte order mark before the heading. Each included file needs a heading of its own.',
+    now: [
+      '`head -5 FILE | cat -A`: M-oM-;M-? is a byte order mark',
+      'Put `[mysqld]` above the options; `my_print_defaults --mysqld` must list them',
+    ],
+    prevent: 'Run my_print_defaults after each change.',
+    source: 'MariaDB: mysys/my_default.c',
+  },
+  {
+    id: 'database.option-value',
+    severity: 'critical',
+    layer: 'database',
+    title: 'An option has a value that the server does not take',
+    pattern: /Error while setting value '(?<value>[^']*)' to '(?<option>[^']+)'/,
+    hints: ['Error while setting value'],
+    says: '{option} cannot be {value}',
+    symptom: DOWN,
+    meaning:
+      'A misspelt word, a size with a unit such as GB or 1.5G (only whole numbers with K, M, G), or a value of another release or of MySQL, often in sql_mode.',
+    now: [
+      '`grep -rn OPTION /etc/mysql /etc/my.cnf*`, with - and _ alike',
+      'Correct it; `mysqld --help --verbose >/dev/null` must not complain',
+    ],
+    prevent: 'Check the files with the new release before an upgrade.',
+    source: 'MariaDB: mysys/my_getopt.c',
+  },
+  {
+    id: 'database.redo-log-unusable',
+    severity: 'critical',
+    layer: 'database',
+    title: 'The redo log is missing or has no checkpoint',
+    pattern: /InnoDB: Missing (?:MLOG|FILE)_CHECKPOINT|InnoDB: File \S*ib_logfile0 was not found/,
+    hints: ['MLOG_CHECKPOINT', 'Missing FILE_CHECKPOINT', 'ib_logfile0 was not found'],
+    says: 'InnoDB cannot recover from its redo log',
+    symptom: DOWN,
+    meaning:
+      'ib_logfile0 was deleted, the directory was copied while the server ran, a backup was not prepared, or the disk lost writes in a power cut.',
+    now: [
+      'Keep a copy: `cp -a /var/lib/mysql /var/lib/mysql.copy`. A redo log that was moved away: put it back',
+      MEMBER,
+      'Otherwise restore a backup. Last resort: `innodb_force_recovery=6`, dump, load into a new directory; the last writes are lost and rows may be wrong',
+    ],
+    prevent: 'Never delete ib_logfile0; copy with mariadb-backup and prepare the copy.',
+    source: 'MariaDB: storage/innobase/log/log0recv.cc, storage/innobase/os/os0file.cc',
+  },
+  {
+    id: 'database.tablespace-missing',
+    severity: 'critical',
+    layer: 'database',
+    title: 'The file of an InnoDB table is gone',
+    pattern:
+      /InnoDB: Tablespace \d+ was not found at (?<file>\S*\w)|InnoDB: Could not find a valid tablespace file for (?<table>\S*[\w`])|Table '(?<name>[\w.]+)' doesn't exist in engine/,
+    hints: [' was not found at ', 'Could not find a valid tablespace file', 'exist in engine'],
+    says: 'InnoDB misses {file}{table}{name}',
+    symptom: 'The server does not start, or one table cannot be used.',
+    meaning:
+      'An .ibd file or the directory of a database was deleted, moved or restored without the rest; or it belongs to another user.',
+    now: [
+      '`ls -l /var/lib/mysql/DATABASE`: put the file back, owned by mysql',
+      MEMBER,
+      'Otherwise restore a backup. `innodb_force_recovery=1` starts without the table and discards its pending changes for good',
+    ],
+    prevent: 'Drop databases with SQL, not with rm.',
+    source: 'MariaDB: storage/innobase/log/log0recv.cc, storage/innobase/fil/fil0fil.cc',
+  },
+  {
+    id: 'database.binary-log-missing',
+    severity: 'critical',
+    layer: 'database',
+    title: 'A binary log that the index names cannot be opened',
+    pattern: /Failed to open log \(file '(?<file>[^']+)', errno 2\)/,
+    hints: ['Failed to open log (file'],
+    says: '{file} is listed and not there',
+    symptom: 'The server does not start, or replication stops.',
+    meaning:
+      'Binary or relay logs were deleted with rm to make room, or the host was renamed and the logs bear its old name.',
+    now: [
+      'Compare the .index file beside it with the files that exist',
+      'With the server stopped, keep a copy of the index and remove the lines of missing files. A replica that still needed them must be set up anew',
+    ],
+    prevent: 'Set expire_logs_days, make room with PURGE BINARY LOGS, and give log_bin and relay_log fixed names.',
+    source: 'MariaDB: sql/log.cc',
+  },
+  {
+    id: 'database.forced-recovery',
+    severity: 'warning',
+    layer: 'database',
+    title: 'The server runs with innodb_force_recovery',
+    pattern: /innodb_force_recovery is set to (?<level>[1-6])|Operation not allowed when innodb_forced?_recovery > 0/,
+    hints: ['innodb_force_recovery is set to', 'not allowed when innodb_force'],
+    says: 'innodb_force_recovery is on {level}',
+    symptom: 'Writes may be refused while reading works.',
+    meaning:
+      'The option was set for a repair and is still there. It mends nothing: it only lets the server start so that its data can be dumped.',
+    now: [
+      'Dump first: `mysqldump --all-databases > all.sql`',
+      '`grep -rn force.recovery /etc/mysql /etc/my.cnf*`: remove it, `systemctl restart mariadb`',
+      'After level 4 or more load the dump into a new data directory',
+    ],
+    prevent: 'Take the option out as the last step of a repair.',
+    source: 'MariaDB: storage/innobase/srv/srv0start.cc; MySQL: error 1881',
+  },
+  {
+    id: 'database.tls-files',
+    severity: 'critical',
+    layer: 'database',
+    title: 'The server cannot load its certificate or key',
+    pattern: /SSL error: Unable to get (?:certificate|private key)(?: from '(?<file>[^']+)')?/,
+    hints: ['SSL error: Unable to get'],
+    says: 'the server cannot load {file} for TLS',
+    symptom: 'The server does not start, or runs without TLS and clients that need it fail.',
+    meaning:
+      'The file of ssl_cert or ssl_key is not readable for mysql, lies where AppArmor or SELinux forbid it, or the key has a passphrase.',
+    now: [
+      '`sudo -u mysql openssl pkey -noout -in KEY; sudo -u mysql openssl x509 -noout -in CERTIFICATE`',
+      '`chgrp mysql KEY; chmod 640 KEY; systemctl restart mariadb`',
+    ],
+    prevent: 'Let the renewal of certificates set owner and mode.',
+    source: 'MariaDB: vio/viosslfactories.c, sql/mysqld.cc',
+  },
+];
+
+export default signatures;

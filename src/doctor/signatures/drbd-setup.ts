@@ -1,0 +1,100 @@
+// DRBD: what keeps a resource from coming up, and a peer that is too slow.
+import type { Signature } from '../signature.ts';
+
+const DOWN = 'The resource does not come up on this host.';
+
+const signatures: readonly Signature[] = [
+  {
+    id: 'drbd.not-for-this-host',
+    severity: 'critical',
+    layer: 'storage',
+    title: 'The DRBD configuration has nothing for this host',
+    pattern: /'(?<resource>[^']+)' not defined in your config \(for this host\)|^no resources defined!/,
+    hints: ['not defined in your config', 'no resources defined!'],
+    says: 'drbdadm finds no resource {resource} for this host',
+    symptom: DOWN,
+    meaning:
+      'The name after `on` is not what `uname -n` prints. Else the resource is called otherwise, or its file does not end in .res and is not included.',
+    now: [
+      "`uname -n; grep -E '^\\s*(resource|on) ' /etc/drbd.d/*.res`",
+      'Correct the file on all members; `drbdadm dump RESOURCE && drbdadm up RESOURCE`',
+    ],
+    prevent: 'Change the files when a host is renamed.',
+    source: 'drbd-utils: user/v9/drbdadm_main.c',
+  },
+  {
+    id: 'drbd.file-syntax',
+    severity: 'critical',
+    layer: 'storage',
+    title: 'drbdadm cannot parse its configuration',
+    pattern: /(?<file>[\w./-]{1,200}\.(?:res|conf):\d+): (?:Parse error: '|conflicting use of )/,
+    hints: [": Parse error: '", ': conflicting use of '],
+    says: 'drbdadm stops at {file}',
+    symptom: 'No resource can be brought up or changed on this host.',
+    meaning:
+      'A semicolon or brace is missing above that line, or the keyword belongs to another release or section. Conflicting use: two resources have one name, minor or port, often by a copy of the file.',
+    now: [
+      '`drbdadm dump all` names the place; `drbdadm --version` the releases of tools and module',
+      'Correct it, and copy the file to all members',
+    ],
+    prevent: 'Run `drbdadm dump all` after each change.',
+    source: 'drbd-utils: user/v9/drbdadm_parser.c, user/v84/drbdadm_parser.c',
+  },
+  {
+    id: 'drbd.address-not-here',
+    severity: 'critical',
+    layer: 'storage',
+    title: 'DRBD cannot bind the address of this host',
+    pattern: /IP (?<address>\S+) not found on this host|bind before (?:listen|connect) failed, err = -(?<errno>9[89])/,
+    hints: ['not found on this host', 'bind before '],
+    says: 'DRBD cannot bind its address {address}',
+    symptom: 'The resource stays without its peer.',
+    meaning:
+      'The `address` of this host is on no interface (-99): the network was not up yet, or it is a floating address that a router translates. -98: the port is taken.',
+    now: [
+      "`ip -br address; grep address /etc/drbd.d/*.res; ss -ltn 'sport = :PORT'`",
+      'Correct it; `drbdadm adjust RESOURCE`',
+    ],
+    prevent: 'A fixed address for replication, up before DRBD starts.',
+    source: 'drbd-utils: user/v9/drbdadm_main.c; DRBD: drbd/drbd_transport_tcp.c',
+  },
+  {
+    id: 'drbd.disk-has-data',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'create-md would cut off a file system',
+    pattern: /Device size would be truncated, which/,
+    hints: ['Device size would be truncated'],
+    says: 'the metadata would overwrite the end of a file system',
+    symptom: '`drbdadm create-md` ends with 40.',
+    meaning:
+      'The backing device holds a file system that fills it, and internal metadata needs its end. Often mkfs was run on the backing device instead of /dev/drbdN.',
+    now: [
+      'To keep the data: grow the device, not the file system (`lvextend -L +SIZE`, 32 MiB for each TiB and peer, and a few more), or use `meta-disk DEVICE`',
+      'If it is not needed: `wipefs -a BACKING_DEVICE` destroys it; then `drbdadm create-md RESOURCE`',
+    ],
+    prevent: 'Make the file system on the DRBD device, after the metadata.',
+    source: 'drbd-utils: user/shared/drbdmeta.c',
+  },
+  {
+    id: 'drbd.peer-too-slow',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'The peer answers and does not finish writes',
+    pattern: /Remote failed to finish a request within|(?:sock_sendmsg|sending) time expired, ko = \d+/,
+    hints: ['Remote failed to finish a request', 'time expired, ko = '],
+    says: 'the peer does not finish writes in time',
+    symptom: 'Writes stall on the Primary, until it drops the peer.',
+    meaning:
+      'The disk of the peer hangs or is overloaded, a resync fills the link, or large packets are lost while the small pings pass.',
+    now: [
+      'On the peer: `iostat -x 1 5; journalctl -k -n 50`',
+      '`ping -M do -s 1472 PEER` (8972 with jumbo frames)',
+      'During a resync: lower `c-max-rate`, then `drbdadm adjust RESOURCE`',
+    ],
+    prevent: 'Disks of one speed on both sides, and a link of its own.',
+    source: 'DRBD: drbd/drbd_req.c, drbd/drbd_main.c',
+  },
+];
+
+export default signatures;

@@ -1,0 +1,151 @@
+// Galera: settings and state with which a member does not start, or leaves.
+import type { Signature } from '../signature.ts';
+
+const REBUILD =
+  'On this member only: `systemctl stop mariadb; mv /var/lib/mysql /var/lib/mysql.old; install -d -o mysql -g mysql /var/lib/mysql; systemctl start mariadb`. What only it had written is then in the old directory alone';
+
+const signatures: readonly Signature[] = [
+  {
+    id: 'galera.position-not-recovered',
+    severity: 'critical',
+    layer: 'database',
+    title: 'The server fails while it looks for its last position',
+    pattern: /WSREP: Failed to (?:start mysqld for wsrep recovery|recover position)/,
+    hints: ['for wsrep recovery', 'Failed to recover position'],
+    says: 'the run with --wsrep-recover failed',
+    symptom: 'MariaDB does not start on this member.',
+    meaning:
+      'Before each start the server runs once with --wsrep-recover, and that run failed: a wrong option, files of another owner, a damaged redo log. When nothing follows the colon, its output went to log_error, or AppArmor or SELinux kept it from its temporary file.',
+    now: [
+      'With the server stopped: `sudo -u mysql mysqld --wsrep-recover --log-error=/var/lib/mysql/recover.err; grep ERROR /var/lib/mysql/recover.err`',
+      '`journalctl -k | grep -i denied`',
+    ],
+    prevent: 'Try changed options on one member first.',
+    source: 'MariaDB: scripts/galera_recovery.sh',
+  },
+  {
+    id: 'galera.binlog-format',
+    severity: 'critical',
+    layer: 'database',
+    title: 'Galera needs binlog_format=ROW',
+    pattern: /Only binlog_format ?= 'ROW' is currently supported/,
+    hints: ['Only binlog_format'],
+    says: 'binlog_format is not ROW',
+    symptom: 'MariaDB does not start on this member.',
+    meaning: 'binlog_format is not set, and the default is MIXED; or a file that is read later sets it again.',
+    now: [
+      '`my_print_defaults --mysqld | grep binlog.format`: the last one counts',
+      'Set `binlog_format=ROW` beside wsrep_on; `systemctl start mariadb`',
+    ],
+    prevent: 'Keep all options of Galera in one file.',
+    source: 'MariaDB: sql/wsrep_check_opts.cc',
+  },
+  {
+    id: 'galera.own-address-unknown',
+    severity: 'warning',
+    layer: 'database',
+    title: 'A member cannot tell its own address',
+    pattern: /Failed to guess (?:base node address|address to accept state transfer)/,
+    hints: ['Failed to guess '],
+    says: 'this member does not know its own address',
+    symptom: 'The member cannot receive a state transfer and does not join.',
+    meaning:
+      'wsrep_node_address is not set, and the server finds no address by itself: the network was not up yet, or it runs in a container.',
+    now: [
+      'Set `wsrep_node_address` to the address of this host in the network of the cluster; `systemctl restart mariadb`',
+    ],
+    prevent: 'Set it on every member.',
+    source: 'MariaDB: sql/wsrep_mysqld.cc, sql/wsrep_sst.cc',
+  },
+  {
+    id: 'galera.address-malformed',
+    severity: 'critical',
+    layer: 'database',
+    title: 'wsrep_cluster_address is not a gcomm address',
+    pattern: /(?:Invalid backend URI|Backend not supported): ?(?<address>\S*)/,
+    hints: ['Invalid backend URI', 'Backend not supported'],
+    programs: /mariadb|mysql|galera|garb/i,
+    says: 'the cluster address {address} is not understood',
+    symptom: 'MariaDB does not start on this member.',
+    meaning: 'gcomm:// is missing or misspelt before the list of members.',
+    now: [
+      '`my_print_defaults --mysqld | grep wsrep.cluster.address`',
+      'Write `wsrep_cluster_address=gcomm://10.0.0.11,10.0.0.12,10.0.0.13`, with plain quotes or none',
+    ],
+    prevent: 'The same line on all members.',
+    source: 'Galera: gcs/src/gcs_backend.cpp',
+  },
+  {
+    id: 'galera.two-primaries',
+    severity: 'critical',
+    layer: 'database',
+    title: 'Two parts were each started as the cluster',
+    pattern: /conflicting prims|Reversing history: -?\d+ -> -?\d+/,
+    hints: ['conflicting prims', 'Reversing history'],
+    says: 'this member and the cluster have different histories',
+    symptom: 'The member stops. Writes may exist on one side only.',
+    meaning:
+      'The cluster was bootstrapped twice, or from a member that was behind: galera_new_cluster, pc.bootstrap or an empty gcomm:// on the wrong host. pc.ignore_sb also lets both halves go on.',
+    now: [
+      'Start nothing yet. Copy /var/lib/mysql of the stopped member: it may hold the newest writes',
+      'Choose the side to keep: `mariadb -e "show status like \'wsrep_last_committed\'"` on running members, `sudo -u mysql mysqld --wsrep-recover` on stopped ones',
+      REBUILD,
+    ],
+    prevent: 'Bootstrap once, on the member with the highest position, and only when all are down.',
+    source: 'Galera: gcomm/src/pc_proto.cpp, gcs/src/gcs_group.cpp',
+  },
+  {
+    id: 'galera.identity-twice',
+    severity: 'critical',
+    layer: 'database',
+    title: 'Two members have the same identity',
+    pattern: /A node with the same UUID already exists in the cluster/,
+    hints: ['same UUID already exists'],
+    says: 'another member has the identity of this one',
+    symptom: 'This member stops.',
+    meaning:
+      'The data directory or the whole machine was cloned with gvwstate.dat; or the member came back with another address while the others still knew the old one.',
+    now: ['`systemctl start mariadb`: Galera has removed gvwstate.dat and takes a new identity'],
+    prevent: 'Leave gvwstate.dat out of copies and images.',
+    source: 'Galera: gcomm/src/gmcast_proto.cpp',
+  },
+  {
+    id: 'galera.stood-still',
+    severity: 'warning',
+    layer: 'database',
+    title: 'The membership thread of Galera stood still',
+    pattern: /last inactive check more than \S+(?: \(\S+\))? ago \(PT(?<seconds>[\d.]+)S\)/,
+    hints: ['last inactive check more than'],
+    says: 'Galera did not run for {seconds} s',
+    symptom: 'Writes stall; after five seconds the others drop this member.',
+    meaning:
+      'The host swaps, a snapshot or migration froze the virtual machine, or CPU or disk are overloaded, often by a backup.',
+    now: [
+      '`vmstat 1 5`: si and so are swap, st is the hypervisor, wa the disk',
+      'Compare the time with backups and snapshots',
+    ],
+    prevent: 'Keep the buffer pool within the memory of the host; no snapshots of running members.',
+    source: 'Galera: gcomm/src/evs_proto.cpp',
+    atLeast: 3,
+  },
+  {
+    id: 'galera.tls-setting',
+    severity: 'critical',
+    layer: 'database',
+    title: 'Galera cannot use its certificate or key',
+    pattern: /(?:Bad value '[^']*'|Missing required value) for SSL parameter '(?<option>[^']+)'/,
+    hints: ['for SSL parameter'],
+    says: '{option} of Galera cannot be used',
+    symptom: 'MariaDB does not start on this member.',
+    meaning:
+      'The file that socket.ssl_cert, socket.ssl_key or socket.ssl_ca names in wsrep_provider_options is missing, not readable for mysql, or not PEM; or one of the options is left out.',
+    now: [
+      '`my_print_defaults --mysqld | grep wsrep.provider.options`: only the last line counts',
+      '`sudo -u mysql openssl x509 -noout -dates -in CERTIFICATE; sudo -u mysql openssl pkey -noout -in KEY`',
+    ],
+    prevent: 'Keep the files below /etc/mysql, readable for the group mysql.',
+    source: 'Galera: galerautils/src/gu_asio.cpp',
+  },
+];
+
+export default signatures;

@@ -1,0 +1,372 @@
+// Lines of Keepalived, HAProxy, MariaDB and Galera, and near misses.
+import type { LogSamples } from './samples.ts';
+
+const keepalived = (message: string) => `Nov 21 12:03:04 ctl1 Keepalived_vrrp[901]: ${message}`;
+const haproxy = (message: string) => `Nov 21 12:03:04 ctl1 haproxy[99]: ${message}`;
+const mariadbd = (message: string) => `Nov 21 12:03:04 ctl1 mariadbd[812]: ${message}`;
+const sh = (message: string) => `Nov 21 12:03:04 ctl1 sh[790]: ${message}`;
+const sst = (message: string) =>
+  `Nov 21 12:03:04 ctl1 mariadbd[812]: WSREP_SST: [ERROR] ${message} (20261121 12:03:04.123)`;
+const galera = (message: string) => `2026-11-21 12:03:04 0 [ERROR] WSREP: ${message}`;
+const error = (message: string) => `2026-11-21 12:03:04 0 [ERROR] ${message}`;
+const warning = (message: string) => `2026-11-21 12:03:04 0 [Warning] ${message}`;
+const note = (message: string) => `2026-11-21 12:03:04 0 [Note] ${message}`;
+const oslo = (message: string) =>
+  `2026-11-21 12:03:04.123 4711 ERROR nova.api.openstack [None req-0f0f admin] ${message}`;
+const printed = (message: string) => `2026-11-21T12:03:04.123456789Z ${message}`;
+const times = (count: number, line: string) => `${line}\n`.repeat(count);
+
+export const FRONT_AND_DATABASE: LogSamples = {
+  'keepalived.file-executable': {
+    bad: [
+      keepalived(
+        "Configuration file '/etc/keepalived/keepalived.conf' is not a regular non-executable file - skipping",
+      ),
+    ],
+    good: [keepalived("Opening file '/etc/keepalived/keepalived.conf'.")],
+  },
+  'keepalived.instance-incomplete': {
+    bad: [
+      keepalived('(VI_1) the virtual router id must be set'),
+      keepalived('VRRP_Instance(VI_1) the virtual id must be set!'),
+      keepalived("(VI_1): VRID '300' not valid - must be between 1 & 255"),
+      keepalived('(VI_1) No VIP specified; at least one is required'),
+    ],
+    good: [keepalived('(VI_1) No VIP specified; at least one is sensible')],
+  },
+  'keepalived.script-unknown': {
+    bad: [
+      keepalived('(VI_1) track script chk_haproxy not found, ignoring...'),
+      keepalived('     chk_haproxy no match, ignoring...'),
+    ],
+    good: [keepalived('VRRP_Script(chk_haproxy) succeeded')],
+  },
+  'keepalived.script-unused': {
+    bad: [keepalived('Warning - script chk_haproxy is not used')],
+    good: [keepalived('VRRP_Script(chk_haproxy) succeeded')],
+  },
+  'keepalived.strict-mode': {
+    bad: [
+      keepalived('(VI_1) Strict mode does not support authentication. Ignoring.'),
+      keepalived('(VI_1): Unicast peers are not supported in strict mode'),
+    ],
+    good: [keepalived('(VI_1) Strict mode requires no repeat garps - resetting')],
+  },
+  'keepalived.not-a-peer': {
+    bad: [keepalived('(VI_1) unicast source address 10.0.0.13 not a unicast peer')],
+    good: [keepalived('(VI_1) Receive advertisement timeout')],
+  },
+  'keepalived.own-address': {
+    bad: [keepalived('(VI_1) WARNING - equal priority advert received from remote host with our IP address.')],
+    good: [
+      keepalived('(VI_1) Master received advert from 10.0.0.12 with same priority 100 but higher IP address than ours'),
+    ],
+  },
+  'keepalived.address-count': {
+    bad: [
+      keepalived('(VI_1) expected 2 VIPs but received 1'),
+      keepalived('(VI_1): received an invalid ip number count 1, expected 2!'),
+    ],
+    good: [keepalived('(VI_1) setting VIPs.')],
+  },
+  'keepalived.script-overruns': {
+    bad: [times(3, keepalived('Track script chk_haproxy is already running, expect idle - skipping run'))],
+    good: [keepalived('VRRP_Script(chk_haproxy) succeeded')],
+  },
+  'keepalived.script-not-started': {
+    bad: [keepalived("Error exec-ing command '/etc/keepalived/check.sh', error 8: Exec format error")],
+    good: [
+      keepalived('WARNING - script `killall` resolved by path search to `/usr/bin/killall`. Please specify full path.'),
+    ],
+  },
+  'haproxy.modes-differ': {
+    bad: [
+      haproxy(
+        "[ALERT]    (99) : config : http frontend 'api' (/etc/haproxy/haproxy.cfg:30) tries to use incompatible tcp backend 'nova' (/etc/haproxy/haproxy.cfg:40) as its default backend (see 'mode').",
+      ),
+    ],
+    good: [haproxy('[NOTICE]   (99) : Loading success.')],
+  },
+  'haproxy.server-without-ca': {
+    bad: [
+      haproxy(
+        "[ALERT] 325/120304 (99) : Proxy 'nova', server 'ctl1' [/etc/haproxy/haproxy.cfg:41] verify is enabled by default but no CA file specified. If you're running on a LAN where you're certain to trust the server's certificate, please set an explicit 'verify none' statement on the 'server' line",
+      ),
+      haproxy(
+        "[ALERT]    (99) : config : Couldn't open the ca-file '/etc/haproxy/ca.pem' (No such file or directory).",
+      ),
+    ],
+    good: [haproxy('[NOTICE]   (99) : path to executable is /usr/sbin/haproxy')],
+  },
+  'haproxy.bind-without-certificate': {
+    bad: [
+      haproxy(
+        "[ALERT]    (99) : config : Proxy 'api': no SSL certificate specified for bind '10.0.0.10:443' at [/etc/haproxy/haproxy.cfg:31] (use 'crt').",
+      ),
+    ],
+    good: [haproxy('[NOTICE]   (99) : haproxy version is 2.8.5')],
+  },
+  'haproxy.log-lost': {
+    bad: [
+      haproxy('[ALERT]    (99) : sendmsg()/writev() failed in logger #1: No such file or directory (errno=2)'),
+      haproxy('[ALERT] 325/120304 (99) : sendmsg logger #1 failed: Resource temporarily unavailable (errno=11)'),
+    ],
+    good: [haproxy('Proxy nova started.')],
+  },
+  'haproxy.no-source-port': {
+    bad: [
+      haproxy('Connect() failed for backend galera: no free ports.'),
+      haproxy('Cannot bind to source address before connect() for backend nova.'),
+    ],
+    good: [haproxy('Proxy galera started.')],
+  },
+  'haproxy.proxy-header-missing': {
+    bad: [
+      haproxy(
+        '10.0.0.50:41234 [21/Nov/2026:12:03:04.123] api/1: Received something which does not look like a PROXY protocol header',
+      ),
+    ],
+    good: [
+      haproxy(
+        '10.0.0.50:41234 [21/Nov/2026:12:03:04.123] api/1: Connection closed while waiting for PROXY protocol header',
+      ),
+    ],
+  },
+  'haproxy.name-lost': {
+    bad: [
+      haproxy(
+        'Server nova/ctl2 is going DOWN for maintenance (DNS NX status). 2 active and 0 backup servers left. 0 sessions active, 0 requeued, 0 remaining in queue.',
+      ),
+    ],
+    good: [
+      haproxy(
+        'Server nova/ctl2 is going DOWN for maintenance. 2 active and 0 backup servers left. 0 sessions active, 0 requeued, 0 remaining in queue.',
+      ),
+    ],
+  },
+  'haproxy.thread-stuck': {
+    bad: [
+      haproxy('Thread 2 is about to kill the process.'),
+      haproxy('PANIC! Thread 2 is about to kill the process (pid 99).'),
+    ],
+    good: [haproxy('[NOTICE]   (99) : New worker (101) forked')],
+  },
+  'galera.backup-failed': {
+    bad: [
+      sst("mariadb-backup finished with error: 1. Check syslog or '/var/lib/mysql/mariabackup.backup.log' for details"),
+      sst('xtrabackup_checkpoints missing, failed innobackupex/SST on donor'),
+    ],
+    good: [mariadbd('WSREP_SST: [INFO] Total time on donor: 0 seconds (20261121 12:03:04.123)')],
+  },
+  'galera.backup-right-missing': {
+    bad: [printed('[00] 2026-11-21 12:03:04 Error: missing required privilege RELOAD on *.*')],
+    good: [printed('[00] 2026-11-21 12:03:04 Warning: missing required privilege CONNECTION ADMIN on *.*')],
+  },
+  'galera.stream-broke': {
+    bad: [
+      sst('Error while getting data from donor node: exit codes: 137 0'),
+      sst('Error while sending data to joiner node: exit codes: 1'),
+      sst('socat -u stdio TCP:10.0.0.12:4444 finished with error: 1'),
+    ],
+    good: [mariadbd('WSREP_SST: [INFO] Waiting for SST streaming to complete! (20261121 12:03:04.123)')],
+  },
+  'galera.copy-unusable': {
+    bad: [
+      sst(
+        "mariadb-backup apply finished with errors. Check syslog or '/var/lib/mysql/mariabackup.prepare.log' for details.",
+      ),
+      sst("Move failed, keeping '/var/lib/mysql/.sst' for further diagnosis"),
+    ],
+    good: [mariadbd("WSREP_SST: [INFO] Move successful, removing '/var/lib/mysql/.sst' (20261121 12:03:04.123)")],
+  },
+  'galera.transfer-left-over': {
+    bad: [
+      sst('rsync daemon still running...'),
+      sst("rsync or stunnel daemon port '4444' has been taken by another program"),
+    ],
+    good: [mariadbd('WSREP_SST: [INFO] Joiner cleanup done. (20261121 12:03:04.123)')],
+  },
+  'galera.rsync-failed': {
+    bad: [sst('rsync returned code 10:'), sst('find/rsync returned code 123:')],
+    good: [mariadbd('WSREP_SST: [INFO] rsync SST completed on donor (20261121 12:03:04.123)')],
+  },
+  'galera.position-not-recovered': {
+    bad: [
+      sh("WSREP: Failed to start mysqld for wsrep recovery: '2026-11-21 12:03:04 0 [Note] Starting MariaDB"),
+      sh("WSREP: Failed to recover position: ''"),
+    ],
+    good: [sh('WSREP: Recovered position 0f0f0f0f-1111-2222-3333-444444444444:1207')],
+  },
+  'galera.binlog-format': {
+    bad: [
+      galera(
+        "Only binlog_format = 'ROW' is currently supported. Configured value: 'MIXED'. Please adjust your configuration.",
+      ),
+      galera(
+        "Only binlog_format= 'ROW' is currently supported. Configured value: 'STATEMENT'. Please adjust your configuration.",
+      ),
+    ],
+    good: [
+      note(
+        'WSREP: Loading provider /usr/lib/galera/libgalera_smm.so initial position: 00000000-0000-0000-0000-000000000000:-1',
+      ),
+    ],
+  },
+  'galera.own-address-unknown': {
+    bad: [
+      galera('Failed to guess address to accept state transfer. wsrep_sst_receive_address must be set manually.'),
+      warning('WSREP: Failed to guess base node address. Set it explicitly via wsrep_node_address.'),
+    ],
+    good: [note('WSREP: Prepared IST receiver for 0-1207, listening at: tcp://10.0.0.11:4568')],
+  },
+  'galera.address-malformed': {
+    bad: [galera('Invalid backend URI: 10.0.0.11,10.0.0.12')],
+    good: [note("WSREP: gcomm: connecting to group 'openstack', peer '10.0.0.11:,10.0.0.12:'")],
+  },
+  'galera.two-primaries': {
+    bad: [
+      galera(
+        'exception from gcomm, backend must be restarted: 5a1b2c3d aborting due to conflicting prims: older overrides (FATAL)',
+      ),
+      galera(
+        'gcs/src/gcs_group.cpp:group_post_state_exchange():434: Reversing history: 1207 -> 1190, this member has applied 17 more events than the primary component.Data loss is possible. Must abort.',
+      ),
+    ],
+    good: [note('WSREP: promote to primary component')],
+  },
+  'galera.identity-twice': {
+    bad: [
+      galera(
+        'exception from gcomm, backend must be restarted: A node with the same UUID already exists in the cluster. Removing gvwstate.dat file, this node will generate a new UUID when restarted. (FATAL)',
+      ),
+    ],
+    good: [note("WSREP: (5a1b2c3d, 'tcp://0.0.0.0:4567') connection established to 6b2c3d4e tcp://10.0.0.12:4567")],
+  },
+  'galera.stood-still': {
+    bad: [
+      times(3, warning('WSREP: last inactive check more than PT1.5S ago (PT7.41235S), skipping check')),
+      times(
+        3,
+        warning(
+          'WSREP: last inactive check more than PT1.5S (3*evs.inactive_check_period) ago (PT7.4S), skipping check',
+        ),
+      ),
+    ],
+    good: [note('WSREP: declaring 6b2c3d4e at tcp://10.0.0.12:4567 stable')],
+  },
+  'galera.tls-setting': {
+    bad: [
+      galera(
+        "Bad value '/etc/mysql/ssl/key.pem' for SSL parameter 'socket.ssl_key': 33558541: 'error:0200100D:system library:fopen:Permission denied'",
+      ),
+    ],
+    good: [note('WSREP: initializing ssl context')],
+  },
+  'database.option-file-broken': {
+    bad: [
+      mariadbd('error: Found option without preceding group in config file: /etc/mysql/conf.d/galera.cnf at line: 1'),
+      mariadbd('error: Wrong group definition in config file: /etc/my.cnf at line 3'),
+    ],
+    good: [mariadbd('Starting MariaDB 10.11.6 as process 812')],
+  },
+  'database.option-value': {
+    bad: [error("mariadbd: Error while setting value '4GB' to 'innodb_buffer_pool_size'")],
+    good: [warning("option 'max_connections': unsigned value 5 adjusted to 10")],
+  },
+  'database.redo-log-unusable': {
+    bad: [
+      error('InnoDB: Missing MLOG_CHECKPOINT at 41422031 between the checkpoint 41422031 and the end 41421824.'),
+      error('InnoDB: File ./ib_logfile0 was not found'),
+    ],
+    good: [note('InnoDB: Starting crash recovery from checkpoint LSN=41422031')],
+  },
+  'database.tablespace-missing': {
+    bad: [
+      error('InnoDB: Tablespace 412 was not found at ./nova/instances.ibd.'),
+      error('InnoDB: Could not find a valid tablespace file for nova/instances. Please refer to the manual'),
+    ],
+    good: [note('InnoDB: Loading buffer pool(s) from /var/lib/mysql/ib_buffer_pool')],
+  },
+  'database.binary-log-missing': {
+    bad: [error("Failed to open log (file './mariadb-bin.000042', errno 2)")],
+    good: [note('Recovering after a crash using mariadb-bin')],
+  },
+  'database.forced-recovery': {
+    bad: [
+      note('InnoDB: !!! innodb_force_recovery is set to 4 !!!'),
+      printed('ERROR 1881 (HY000): Operation not allowed when innodb_forced_recovery > 0.'),
+    ],
+    good: [error('InnoDB: Set innodb_force_recovery=1 to ignore corrupted pages.')],
+  },
+  'database.tls-files': {
+    bad: [
+      mariadbd("SSL error: Unable to get private key from '/etc/mysql/ssl/key.pem'"),
+      error('SSL error: Unable to get certificate'),
+    ],
+    good: [note("Server socket created on IP: '10.0.0.11'.")],
+  },
+  'database.table-full': {
+    bad: [
+      oslo('pymysql.err.OperationalError: (1114, "The table \'instance_extra\' is full")'),
+      error("mariadbd: The table 'token' is full"),
+    ],
+    good: [oslo("The queue 'notifications' is full")],
+  },
+  'database.foreign-key-unfit': {
+    bad: [
+      oslo(
+        "pymysql.err.OperationalError: (1005, 'Can\\'t create table `neutron`.`portdnses` (errno: 150 \"Foreign key constraint is incorrectly formed\")')",
+      ),
+      printed(
+        'ERROR 1005 (HY000): Can\'t create table `nova`.`a` (errno: 150 "Foreign key constraint is incorrectly formed")',
+      ),
+      oslo("(1832, \"Cannot change column 'network_id': used in a foreign key constraint 'subnets_ibfk_1'\")"),
+    ],
+    good: [
+      printed('ERROR 1005 (HY000): Can\'t create table `nova`.`a` (errno: 121 "Duplicate key on write or update")'),
+    ],
+  },
+  'database.collations-mixed': {
+    bad: [
+      oslo(
+        'pymysql.err.OperationalError: (1267, "Illegal mix of collations (utf8mb3_general_ci,IMPLICIT) and (utf8mb3_uca1400_ai_ci,IMPLICIT) for operation \'=\'")',
+      ),
+    ],
+    good: [printed('collation_server utf8mb3_general_ci')],
+  },
+  'database.account-limit': {
+    bad: [
+      oslo(
+        "pymysql.err.OperationalError: (1226, \"User 'nova' has exceeded the 'max_user_connections' resource (current value: 100)\")",
+      ),
+      printed("ERROR 1203 (42000): User nova already has more than 'max_user_connections' active connections"),
+    ],
+    good: [printed('max_user_connections 0')],
+  },
+  'database.tls-required': {
+    bad: [
+      oslo(
+        "pymysql.err.OperationalError: (3159, 'Connections using insecure transport are prohibited while --require_secure_transport=ON.')",
+      ),
+    ],
+    good: [printed('require_secure_transport ON')],
+  },
+  'database.triggers-forbidden': {
+    bad: [
+      oslo(
+        "pymysql.err.OperationalError: (1419, 'You do not have the SUPER privilege and binary logging is enabled (you *might* want to use the less safe log_bin_trust_function_creators variable)')",
+      ),
+    ],
+    good: [printed('log_bin_trust_function_creators OFF')],
+  },
+  'database.definer-gone': {
+    bad: [printed("ERROR 1449 (HY000): The user specified as a definer ('mariadb.sys'@'localhost') does not exist")],
+    good: [printed('/*!50013 DEFINER=`mariadb.sys`@`localhost` SQL SECURITY DEFINER */')],
+  },
+  'database.row-format-old': {
+    bad: [
+      oslo("pymysql.err.InternalError: (1709, 'Index column size too large. The maximum column size is 767 bytes.')"),
+    ],
+    good: [printed('innodb_default_row_format dynamic')],
+  },
+};
