@@ -4,7 +4,7 @@
 // `--no-wait`: settings can be made before ovs-vswitchd runs for the first time. Source: ovs-vsctl(8),
 // ovs-vswitchd.conf.db(5).
 import type { Difference, Reading, Resource, ResourceKind } from '../model/resource.ts';
-import { sh } from '../remote/shell.ts';
+import { raw, sh } from '../remote/shell.ts';
 import { known, recordsByIndex, unknown, whole } from './reading.ts';
 import { END_MARK } from './script.ts';
 
@@ -25,6 +25,8 @@ export type OvsDesired =
 export type OvsState = readonly string[];
 
 const VSCTL = 'ovs-vsctl --timeout=10 --no-wait';
+/** That it does not run yet is no error for the log of the host. */
+const ASK = 'ovs-vsctl -vsyslog:off --timeout=10';
 
 /** One per component: `name` tells them apart. */
 export function ovsSettings(name: string, values: OvsValues): Resource<OvsDesired> {
@@ -66,14 +68,14 @@ function readItem(item: OvsDesired, index: number): string {
 function questions(item: OvsDesired): string {
   switch (item.type) {
     case 'settings':
-      return `${VSCTL} ${Object.keys(item.values)
+      return `${ASK} ${Object.keys(item.values)
         .map((key) => sh`-- --if-exists get Open_vSwitch . ${key}`)
         .join(' ')}`;
     case 'manager':
-      return `${VSCTL} get-manager`;
+      return `${ASK} get-manager`;
     case 'bridge':
       // Without the bridge: no line at all.
-      return sh`ovs-vsctl --timeout=10 br-exists ${item.name} || [ $? = 2 ] || exit 1; ovs-vsctl --timeout=10 --if-exists get Bridge ${item.name} datapath_type; ovs-vsctl --timeout=10 list-ports ${item.name} 2>/dev/null || :`;
+      return sh`${raw(ASK)} br-exists ${item.name} || [ $? = 2 ] || exit 1; ${raw(ASK)} --if-exists get Bridge ${item.name} datapath_type; ${raw(ASK)} list-ports ${item.name} 2>/dev/null || :`;
   }
 }
 

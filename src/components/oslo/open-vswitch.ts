@@ -149,6 +149,8 @@ move() {
   ip address del "$3" dev "$1" 2>/dev/null
 }
 mode=\${1:-set}
+# At its very first start there is no bridge yet.
+[ "$mode" = set ] && bridges=$(ovs-vsctl --timeout=10 list-br) && [ -z "$bridges" ] && exit 0
 ${[...links, ...tunnel].map((name) => sh`up ${name}`).join('\n')}
 ${tunnel.length === 0 ? '' : `${sh`move ${tunnel} ${tunnelAddress(ctx)}`}\n${tunnelRoutes(ctx)}`}exit "$rc"
 `;

@@ -7,12 +7,15 @@ import { runOnce } from '../../resources/run.ts';
 import { OVN_DATABASE_NAMES, PROBE_INTERVAL_MS, ovnRemote, tlsOptions } from '../oslo/ovn.ts';
 import { CERTIFICATE } from './databases.ts';
 
+/** They are asked before the databases are there, too: that is no error for the log of the host. We get what they say. */
+const QUIET = '-vsyslog:off';
+
 export function settings(ctx: ClusterContext): readonly Resource[] {
   const tls = tlsOptions(CERTIFICATE);
   const schemas = OVN_DATABASE_NAMES.map((database) => {
     const source = `/usr/share/ovn/ovn-${database}.ovsschema`;
     const ask = (command: string): string =>
-      `ovsdb-client --timeout=60 ${tls} ${sh`${command} ${ovnRemote(ctx, database)} ${source}`}`;
+      `ovsdb-client ${QUIET} --timeout=60 ${tls} ${sh`${command} ${ovnRemote(ctx, database)} ${source}`}`;
     return runOnce({
       name: `ovn-schema-${database}`,
       unless: `[ "$(${ask('needs-conversion')})" = no ]`,
@@ -20,7 +23,7 @@ export function settings(ctx: ClusterContext): readonly Resource[] {
       timeout: 120,
     });
   });
-  const northbound = `ovn-nbctl --timeout=30 ${sh`--db=${ovnRemote(ctx, 'nb')}`} ${tls}`;
+  const northbound = `ovn-nbctl ${QUIET} --timeout=30 ${sh`--db=${ovnRemote(ctx, 'nb')}`} ${tls}`;
   return [
     ...schemas,
     runOnce({

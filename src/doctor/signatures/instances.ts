@@ -196,7 +196,8 @@ const signatures: readonly Signature[] = [
     severity: 'warning',
     layer: 'service',
     title: 'Nova does not know a compute host by this name',
-    pattern: /Compute host (?<peer>\S+) could not be found|ComputeHostNotFound/,
+    pattern:
+      /^(?!.*(?:Cannot update service status|If this is the first time)).*?(?:Compute host (?<peer>\S+) could not be found|ComputeHostNotFound)/,
     hints: ['Compute host ', 'ComputeHostNotFound'],
     says: 'Nova does not know compute host {peer}',
     symptom: 'None at the first start of a host; later its instances cannot be managed.',
@@ -332,7 +333,8 @@ const signatures: readonly Signature[] = [
     severity: 'critical',
     layer: 'host',
     title: 'systemd does not register an instance',
-    pattern: /error from service: (?:GDBus\.Error:org\.freedesktop\.(?:machine1|systemd1|DBus)\S*|CreateMachine)/,
+    pattern:
+      /error from service: (?:GDBus\.Error:org\.freedesktop\.(?:machine1|systemd1|DBus(?!\.Error\.FileNotFound))\S*|CreateMachine)/,
     hints: ['error from service: '],
     says: 'systemd-machined does not answer libvirt',
     symptom: 'Instances do not start on this host, those that run go on.',

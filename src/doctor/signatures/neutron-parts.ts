@@ -26,16 +26,15 @@ const signatures: readonly Signature[] = [
     layer: 'service',
     title: 'Neutron lacks an extension that is asked for',
     pattern:
-      /Extensions not found: (?<what>\[[^\]]*\]|\S+)|Extension (?<name>[\w-]+) not supported by any of loaded plugins|Extension driver '?(?<driver>[\w-]+)'? (?:not found|required|could not)|following (?:ml2 )?(?:extension|mechanism|type) drivers? (?:were |was )?not found: (?<other>[^\n]{1,80})/i,
+      /Extensions not found: (?<what>\[[^\]]*\]|\S+)|Extension driver '?(?<driver>[\w-]+)'? (?:not found|required|could not)|following (?:ml2 )?(?:extension|mechanism|type) drivers? (?:were |was )?not found: (?<other>[^\n]{1,80})/i,
     hints: [
       'xtensions not found',
-      'not supported by any of loaded plugins',
       'xtension driver ',
       'drivers were not found',
       'driver was not found',
       'drivers not found',
     ],
-    says: 'Neutron has no extension {what}{name}{driver}{other}',
+    says: 'Neutron has no extension {what}{driver}{other}',
     symptom: 'neutron-server does not start, or one kind of request is refused.',
     meaning:
       'It comes with a plugin or driver that is not listed: `service_plugins` in neutron.conf, `extension_drivers` and `mechanism_drivers` in ml2_conf.ini; or its package is missing.',

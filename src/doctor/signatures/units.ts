@@ -71,7 +71,7 @@ const signatures: readonly Signature[] = [
     layer: 'service',
     title: 'systemd does not take a unit file',
     pattern: new RegExp(
-      String.raw`(?<unit>${UNIT}): (?:(?:Unit|Service) has (?:a )?(?<what>bad unit file setting|no ExecStart=\S*|more than one ExecStart= setting)|Executable path is not absolute)|Unit (?<other>${UNIT}) has a bad unit file setting|^(?<file>/\S+?\.(?:service|mount|socket|conf)):(?<line>\d+): (?<why>(?!.*(?:deprecated|legacy|obsolete|Standard output type|PIDFile=))[^\n]{1,120})`,
+      String.raw`(?<unit>${UNIT}): (?:(?:Unit|Service) has (?:a )?(?<what>bad unit file setting|no ExecStart=\S*|more than one ExecStart= setting)|Executable path is not absolute)|Unit (?<other>${UNIT}) has a bad unit file setting|^(?<file>/\S+?\.(?:service|mount|socket|conf)):(?<line>\d+): (?<why>(?!.*(?:deprecated|legacy|obsolete|Duplicate line|Standard output type|PIDFile=))[^\n]{1,120})`,
     ),
     hints: [
       'bad unit file setting',

@@ -137,7 +137,7 @@ export const CLASSES: LogSamples = {
   ),
   'neutron.extension-missing': one(
     neutron("neutron_lib.exceptions.ExtensionsNotFound: Extensions not found: ['qos']."),
-    neutron('Loaded extension: qos'),
+    neutron('Extension qos-fip not supported by any of loaded plugins'),
   ),
   'neutron.port-without-number': one(
     neutron('VIF port: 3f has no ofport configured, and might not be able to transmit'),

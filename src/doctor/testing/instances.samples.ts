@@ -41,7 +41,12 @@ export const INSTANCES: LogSamples = {
     nova('There was a conflict. Conflicting resource provider name: cmp1 already exists.'),
     nova('Created resource provider cmp1', 'INFO'),
   ),
-  'nova.host-unknown': one(nova('ComputeHostNotFound: Compute host cmp1 could not be found.'), STARTED),
+  'nova.host-unknown': one(
+    nova('ComputeHostNotFound: Compute host cmp1 could not be found.'),
+    nova(
+      'No compute node record found for host cmp2. If this is the first time this service is starting on this host, then you can ignore this warning.: ComputeHostNotFound_Remote',
+    ),
+  ),
   'nova.several-networks': one(
     nova('NetworkAmbiguous: Multiple possible networks found, use a Network ID to be more specific.'),
     STARTED,
@@ -77,7 +82,7 @@ export const INSTANCES: LogSamples = {
   ),
   'libvirt.machined': one(
     nova('libvirtError: error from service: GDBus.Error:org.freedesktop.machine1.NoSuchMachine: x'),
-    STARTED,
+    nova('error from service: GDBus.Error:org.freedesktop.DBus.Error.FileNotFound: No such file or directory'),
   ),
   'libvirt.no-tun': one(
     nova('libvirtError: Unable to open /dev/net/tun, is tun module loaded?: No such file'),

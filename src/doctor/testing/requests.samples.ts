@@ -81,10 +81,19 @@ export const REQUESTS: LogSamples = {
     apache('AH00163: Apache configured -- resuming normal operations'),
   ),
 
-  'service.peer-silent': one(
-    oslo('ERROR', 'nova', 'Unable to establish connection to http://vip:9696/v2.0/networks: Connection aborted.'),
-    oslo('ERROR', 'nova', 'Unable to establish connection to http://vip:5000/v3/auth/tokens: Connection aborted.'),
-  ),
+  'service.peer-silent': {
+    bad: [
+      oslo('ERROR', 'nova', 'Unable to establish connection to http://vip:9696/v2.0/networks: Connection aborted.'),
+    ],
+    good: [
+      oslo('ERROR', 'nova', 'Unable to establish connection to http://vip:5000/v3/auth/tokens: Connection aborted.'),
+      oslo(
+        'WARNING',
+        'nova',
+        'Failure: Unable to establish connection to http://vip:8778/: Connection aborted. Retrying in 0.5s.1 retries left',
+      ),
+    ],
+  },
   'service.no-log-in-kind': one(
     oslo('ERROR', 'nova', 'MissingAuthPlugin: An auth plugin is required to determine endpoint URL'),
     oslo('DEBUG', 'nova', 'neutron.auth_type = password'),

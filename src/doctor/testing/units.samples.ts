@@ -51,6 +51,7 @@ export const UNITS: LogSamples = {
         '/usr/lib/systemd/system/rpc.service:13: Standard output type syslog is obsolete, automatically updating.',
       ),
       systemd('Reloading.'),
+      'Nov 21 12:03:04 ctl1 systemd-tmpfiles[64]: /usr/lib/tmpfiles.d/legacy.conf:14: Duplicate line for path "/run/lock", ignoring.',
     ],
   },
   'host.mount-failed': {
