@@ -70,7 +70,7 @@ const CASES: readonly (readonly [name: string, tree: Tree, rules: readonly strin
       'a/etc/keepalived/keepalived.conf': vrrp(150, ' state BACKUP\n nopreempt\n'),
       'b/etc/keepalived/keepalived.conf': vrrp(150, ' state BACKUP\n nopreempt\n'),
     },
-    ['KA06', 'KA08'],
+    ['KA06', 'KA45'],
   ],
   [
     'evacuation asked for before Nova agrees',

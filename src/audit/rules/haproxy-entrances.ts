@@ -8,9 +8,10 @@ import { iniOption, sectionPlace, unitName } from '../estate.ts';
 import { hit } from '../rule.ts';
 import type { Hit, Rule } from '../rule.ts';
 import { allBinds, overlaps, servicesOf } from '../views/listeners.ts';
-import type { Bind } from '../views/listeners.ts';
-import { entrances, isApi, modeOf, serverProxies, serversOf, has } from '../views/proxies.ts';
+import { entrances, isApi, modeOf, proxies, serverProxies, serversOf, has } from '../views/proxies.ts';
 import type { Proxy } from '../views/proxies.ts';
+import { socketsOf } from '../views/sockets.ts';
+import type { Socket } from '../views/sockets.ts';
 
 const MANUAL = 'HAProxy configuration manual';
 /** Of guides, packages and first tries. */
@@ -26,7 +27,7 @@ const rules: readonly Rule[] = [
     title: 'Two proxies listen on one address and port',
     explanation: 'HAProxy starts without a word, and the kernel gives each connection to either of them: requests reach the wrong service at random.',
     remediation: 'Give one of them another port, or let one frontend choose by `use_backend`.',
-    evaluate: (estate) => samePorts(allBinds(estate)),
+    evaluate: (estate) => samePorts(proxies(estate, ['frontend', 'listen']).filter(isAlwaysOn).flatMap(socketsOf)),
   },
   {
     id: 'HA32', letter: 'C', effect: 'outage', source: 'https://docs.openstack.org/ha-guide/storage-ha-image.html and control-plane-stateless.html: services listen on the address of their host; bind(2): EADDRINUSE',
@@ -93,16 +94,28 @@ const rules: readonly Rule[] = [
 
 export default rules;
 
-function samePorts(binds: readonly Bind[]): readonly Hit[] {
-  const first = new Map<string, Bind>();
-  return binds.flatMap((bind) => {
-    const { proxy, line, address, port } = bind;
-    if (proxy.section.conditional || line.words.some(({ text }) => SHARED.includes(text))) return [];
-    const key = `${proxy.process}\0${address}:${port}`;
-    const known = first.get(key);
-    if (known === undefined) first.set(key, bind);
-    if (known === undefined || known.proxy === proxy || target(known.proxy) === target(proxy)) return [];
-    return [hit(proxy.file, line, `${known.proxy.name} on line ${known.line.line} listens on ${line.words[1]?.text ?? ''} too`)]; // prettier-ignore
+function isAlwaysOn({ section }: Proxy): boolean {
+  return !section.conditional && linesOf(section, 'disabled').length === 0;
+}
+
+/** One address beside every address is no fault: the kernel prefers the exact one. */
+function samePorts(sockets: readonly Socket[]): readonly Hit[] {
+  const earlier = new Map<string, Socket[]>();
+  const ranges = sockets.some(({ first, last }) => first !== last);
+  return sockets.flatMap((socket) => {
+    const { proxy, line, text, address, first, last } = socket;
+    if (line.conditional || line.words.some((word) => SHARED.includes(word.text))) return [];
+    // Without ranges only those of one port need be compared.
+    const key = `${proxy.process}\0${address}\0${ranges ? '' : first}`;
+    const same = earlier.get(key) ?? [];
+    const known = same.find(
+      (other) => other.first <= last && first <= other.last && target(other.proxy) !== target(proxy),
+    );
+    same.push(socket);
+    earlier.set(key, same);
+    if (known === undefined) return [];
+    const where = known.proxy.file === proxy.file ? `on line ${known.line.line}` : `in ${known.proxy.file.path}`;
+    return [hit(proxy.file, line, `${known.proxy.name} ${where} listens on ${text} too${known.text === text ? '' : `, as ${known.text}`}`)]; // prettier-ignore
   });
 }
 

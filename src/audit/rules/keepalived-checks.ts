@@ -7,14 +7,16 @@ import { unitName } from '../estate.ts';
 import { hit, needsLiveData } from '../rule.ts';
 import type { Hit, Rule, RuleResult } from '../rule.ts';
 import { scriptFile } from '../views/check-scripts.ts';
+import { allBinds } from '../views/listeners.ts';
 import type { VrrpInstance } from '../views/vrrp.ts';
-import { blocksOf, commandOf, elections, entries, globalDefs, numberOf, scripts, setting, vrrpInstances, vrrpVersion } from '../views/vrrp.ts'; // prettier-ignore
+import { bare, blocksOf, commandOf, elections, entries, globalDefs, numberOf, scripts, setting, vrrpInstances, vrrpVersion } from '../views/vrrp.ts'; // prettier-ignore
 
 const MANUAL = 'keepalived.conf(5)';
 /** Detection slower than the slowest VRRPv2 election makes the check the longest part of a failover. */
 const SLOW_CHECK_SECONDS = 4;
 /** From here on it is KA28. */
 const LATE_CHECK_SECONDS = 10;
+const CHECKS = ['track_script', 'track_process', 'track_file'];
 
 const rules: readonly Rule[] = [
   {
@@ -30,8 +32,18 @@ const rules: readonly Rule[] = [
     explanation: 'The address stays on a host whose proxy died: the cloud is down while all hosts are up.',
     remediation: 'Write a vrrp_script that asks the proxy, and name it in track_script.',
     evaluate: (estate) => perInstance(estate, (instance) => {
-      const tracked = ['track_script', 'track_process', 'track_file'].some((key) => entries(instance.node, key).length > 0);
-      return tracked || groupTracks(instance) ? undefined : hit(instance.file, instance.node, `${instance.name} tracks no script and no process`);
+      const proxy = tracks(instance, CHECKS) ? undefined : proxyBehind(estate, instance);
+      return proxy === undefined ? undefined : hit(instance.file, instance.node, `${instance.name} tracks no script and no process, and ${proxy} serves its address`);
+    }),
+  },
+  {
+    id: 'KA45', letter: 'M', effect: 'outage', source: `${MANUAL}: track_script, track_process`,
+    title: 'Nothing is checked, and the files do not show what serves the address',
+    explanation: 'If a program answers on the address, such as a proxy or a database, the address stays on a host where it died. A host that only routes needs no check.',
+    remediation: 'Write a vrrp_script that asks the program, and name it in track_script.',
+    evaluate: (estate) => perInstance(estate, (instance) => {
+      const fine = tracks(instance, [...CHECKS, 'track_bfd']) || forwards(instance) || proxyBehind(estate, instance) !== undefined;
+      return fine ? undefined : hit(instance.file, instance.node, `${instance.name} tracks no script and no process`);
     }),
   },
   {
@@ -155,11 +167,39 @@ function weights(instance: VrrpInstance): readonly Weight[] {
 }
 
 /** A sync group may hold the check for its members. */
-function groupTracks({ file, name }: VrrpInstance): boolean {
-  return blocksOf(file, 'vrrp_sync_group').some(
-    (group) =>
-      entries(group, 'group').some(({ words }) => words[0] === name) && entries(group, 'track_script').length > 0,
+function tracks({ file, node, name }: VrrpInstance, keys: readonly string[]): boolean {
+  const groups = blocksOf(file, 'vrrp_sync_group').filter((group) =>
+    entries(group, 'group').some(({ words }) => words.includes(name)),
   );
+  return [node, ...groups].some((block) => keys.some((key) => entries(block, key).length > 0));
+}
+
+/** The proxy that the files show on an address of the instance. */
+function proxyBehind(estate: Estate, instance: VrrpInstance): string | undefined {
+  const { file } = instance;
+  const held = addressesOf(instance);
+  // What a director takes never reaches a program that listens on every address.
+  const open = !directs(instance);
+  if (allBinds(estate).some(({ address, proxy }) => held.includes(address) || (open && address === '' && proxy.file.host === file.host))) return 'HAProxy'; // prettier-ignore
+  const balances = estate.hostOf(file).of('nginx').some(({ text }) => /^\s*upstream\s/m.test(text)); // prettier-ignore
+  return open && balances ? 'nginx' : undefined;
+}
+
+/** The kernel does the work, as a router or a director: there is no program that could die. */
+function forwards(instance: VrrpInstance): boolean {
+  return directs(instance) || ['virtual_routes', 'virtual_rules'].some((key) => entries(instance.node, key).length > 0);
+}
+
+/** Servers by a mark or a group may be for any address. */
+function directs(instance: VrrpInstance): boolean {
+  const names = new Set([...addressesOf(instance), 'fwmark', 'group']);
+  return blocksOf(instance.file, 'virtual_server').some(({ words }) => names.has(words[1] ?? ''));
+}
+
+function addressesOf({ node }: VrrpInstance): readonly string[] {
+  return ['virtual_ipaddress', 'virtual_ipaddress_excluded']
+    .flatMap((block) => entries(node, block))
+    .map(({ words }) => bare(words[0] ?? ''));
 }
 
 function scriptFault(estate: Estate, file: AuditFile<'keepalived'>, script: PlacedNode): readonly RuleResult[] {

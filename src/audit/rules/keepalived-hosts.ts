@@ -1,10 +1,13 @@
 // KA: what the hosts of a virtual router say of themselves and of each other, and what nobody has changed since the example.
 // Manual: keepalived.conf(5)
+import type { PlacedNode } from '../../formats/keepalived-conf-read.ts';
+import { grouped } from '../../lib/grouped.ts';
 import type { Estate } from '../estate.ts';
 import { hit } from '../rule.ts';
 import type { Hit, Rule } from '../rule.ts';
 import { addressesFor, ownName, shortName } from '../views/names.ts';
 import { bare, elections, entries, numberOf, placeOf, setting, vrrpInstances } from '../views/vrrp.ts';
+import type { VrrpInstance } from '../views/vrrp.ts';
 
 /** Addresses of keepalived.conf.sample, which packages install as the configuration. */
 const EXAMPLE = /^(?:192\.168\.200\.(?:1[1-3678]|100)|10\.10\.10\.[23])$/;
@@ -51,6 +54,13 @@ const rules: readonly Rule[] = [
       return (left.length < 2 ? [] : left.slice(0, 1)).map((node) => hit(file, node, `${node.words[1] ?? ''} is an address of the example`));
     }),
   },
+  {
+    id: 'KA46', letter: 'H', effect: 'outage', source: 'keepalived.conf(5): unicast_src_ip, unicast_peer; comparison of the instances',
+    title: 'Instances of one file disagree on the address of their host',
+    explanation: 'An instance that sends from the address of another host is not heard, or does not hear the others: several hosts take its floating address.',
+    remediation: 'Write the own address of the host as unicast_src_ip in every instance, and those of the other hosts in unicast_peer.',
+    evaluate: (estate) => [...grouped(vrrpInstances(estate).flatMap(senderOf), ({ instance }) => instance.file).values()].flatMap((senders) => senders.flatMap((sender) => foreignSource(sender, senders))),
+  },
 ]; // prettier-ignore
 
 export default rules;
@@ -68,4 +78,46 @@ function fixedAddresses(estate: Estate): ReadonlyMap<string, string> {
     return addressesFor(host, name).map(({ line }) => [line.address, name] as const);
   });
   return new Map([...named, ...members]);
+}
+
+interface Sender {
+  readonly instance: VrrpInstance;
+  readonly source: PlacedNode;
+  readonly address: string;
+  readonly device: string | undefined;
+  readonly peers: readonly string[];
+}
+
+/** Lines with a condition are for several hosts; in a VRF, or local to a link, one address may be that of several. */
+function senderOf(instance: VrrpInstance): readonly Sender[] {
+  const { node } = instance;
+  const source = setting(node, 'unicast_src_ip');
+  const address = source?.words[1] ?? '';
+  if (source === undefined || (node.condition ?? source.condition ?? setting(node, 'vrf')) !== undefined) return [];
+  if (/^(?:$|\$|fe80:|169\.254\.)/i.test(address)) return [];
+  const peers = entries(node, 'unicast_peer').flatMap(({ words, condition }) =>
+    condition === undefined ? words.slice(0, 1) : [],
+  );
+  return [{ instance, source, address, peers, device: setting(node, 'interface')?.words[1] }];
+}
+
+/** An interface may have several addresses: two sources alone are no fault while each has peers of its own. */
+function foreignSource(sender: Sender, all: readonly Sender[]): readonly Hit[] {
+  const { instance, source, address, device, peers } = sender;
+  // One name twice: the files of several hosts, pasted into one.
+  if (all.some((other) => other !== sender && other.instance.name === instance.name)) return [];
+  const others = all.filter((other) => other.address !== address);
+  const calling = others.find((other) => other.peers.includes(address));
+  if (calling !== undefined) {
+    return [
+      hit(
+        instance.file,
+        source,
+        `${address} is unicast_src_ip of ${instance.name}, and also a peer of ${calling.instance.name}`,
+      ),
+    ];
+  }
+  const beside = others.find((other) => other.source.line < source.line && device !== undefined && other.device === device && other.peers.some((peer) => peers.includes(peer))); // prettier-ignore
+  if (beside === undefined) return [];
+  return [hit(instance.file, source, `unicast_src_ip is ${address} here and ${beside.address} in ${beside.instance.name}, on one interface and to the same peer`)]; // prettier-ignore
 }

@@ -169,7 +169,7 @@ function peerFaults(group: readonly VrrpInstance[]): readonly Hit[] {
     const address = own(instance);
     if (block === undefined || address === undefined) return [];
     const peers = entries(instance.node, 'unicast_peer');
-    const self = peers.filter(({ words }) => words[0] === address);
+    const self = peers.filter(({ words, condition }) => words[0] === address && condition === undefined);
     const listed = new Set(peers.map(({ words }) => words[0]));
     const absent = group.map(own).filter((other) => other !== undefined && other !== address && !listed.has(other));
     return [

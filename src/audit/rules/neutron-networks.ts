@@ -3,6 +3,7 @@
 // Manuals: Neutron configuration reference and OVN installation guide
 import type { AuditFile, Estate } from '../estate.ts';
 import { iniOption, listOf, sectionPlace } from '../estate.ts';
+import { installedRelease, isBefore } from '../releases/openstack.ts';
 import { hit } from '../rule.ts';
 import type { Rule } from '../rule.ts';
 
@@ -197,6 +198,19 @@ const rules: readonly Rule[] = [
       const option = iniOption(file.document, 'ovn', key);
       return option !== undefined && listOf(option).every((server) => server.endsWith(other)) ? [hit(file, option, `${key} has port ${other.slice(1)}`)] : [];
     })),
+  },
+  {
+    id: 'OS84', letter: 'L', effect: 'errors', source: 'Neutron release notes: external_network_bridge (empty is preferred; removed in Stein); its help text: "will not allow any wiring by the L2 agent"', versions: 'OpenStack < Stein',
+    title: 'Routers are put into a bridge, past the provider network',
+    explanation: 'The L2 agent does not wire such a port. One flat external network works; one with a VLAN does not get its tag, and a second one cannot be served: routers there have no outside.',
+    remediation: 'Leave the option empty (`external_network_bridge =`), and name the bridge in bridge_mappings for the physical network of the external one.',
+    evaluate: (estate) => {
+      const release = installedRelease(estate);
+      return release !== undefined && !isBefore(release, 'stein') ? [] : estate.of('oslo').flatMap((file) => {
+        const bridge = iniOption(file.document, 'DEFAULT', 'external_network_bridge');
+        return bridge === undefined || /^["']*$/.test(bridge.value) ? [] : [hit(file, bridge, `external_network_bridge is ${bridge.value}`)];
+      });
+    },
   },
 ]; // prettier-ignore
 

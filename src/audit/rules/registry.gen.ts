@@ -28,6 +28,7 @@ import keepalivedScripts from './keepalived-scripts.ts';
 import keepalivedStatements from './keepalived-statements.ts';
 import keepalivedVrrp from './keepalived-vrrp.ts';
 import knownWords from './known-words.ts';
+import logIns from './log-ins.ts';
 import messaging from './messaging.ts';
 import messagingClients from './messaging-clients.ts';
 import missingOptions from './missing-options.ts';
@@ -38,6 +39,7 @@ import openstackReleases from './openstack-releases.ts';
 import pacemaker from './pacemaker.ts';
 import pacemakerResources from './pacemaker-resources.ts';
 import pastePipelines from './paste-pipelines.ts';
+import rabbitBlocks from './rabbit-blocks.ts';
 import rabbitNodes from './rabbit-nodes.ts';
 import sameHosts from './same-hosts.ts';
 import slips from './slips.ts';
@@ -77,6 +79,7 @@ export const RULE_FAMILIES = [
   keepalivedStatements,
   keepalivedVrrp,
   knownWords,
+  logIns,
   messaging,
   messagingClients,
   missingOptions,
@@ -87,6 +90,7 @@ export const RULE_FAMILIES = [
   pacemaker,
   pacemakerResources,
   pastePipelines,
+  rabbitBlocks,
   rabbitNodes,
   sameHosts,
   slips,
@@ -127,6 +131,7 @@ export type RuleFamily =
   | 'keepalived-statements'
   | 'keepalived-vrrp'
   | 'known-words'
+  | 'log-ins'
   | 'messaging'
   | 'messaging-clients'
   | 'missing-options'
@@ -137,6 +142,7 @@ export type RuleFamily =
   | 'pacemaker'
   | 'pacemaker-resources'
   | 'paste-pipelines'
+  | 'rabbit-blocks'
   | 'rabbit-nodes'
   | 'same-hosts'
   | 'slips'

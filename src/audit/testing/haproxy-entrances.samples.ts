@@ -12,8 +12,18 @@ const behind = (port: number, lines: string): string =>
 
 export const HAPROXY_ENTRANCES: Samples = {
   HA31: {
-    bad: cfg(`${HEAD}${nova('bind 10.0.0.9:8774')}listen other\n «bind 10.0.0.9:8774\n server a 10.0.0.3:80\n`),
+    bad: cfg(
+      `${HEAD}${nova('bind 10.0.0.9:8774')}listen other\n «bind 10.0.0.9:8774\n server a 10.0.0.3:80\n` +
+        'frontend a *:81\nfrontend b «0.0.0.0:81\nlisten c\n «bind :79,tcp4@:81\n' +
+        'listen d\n bind 10.0.0.9:6000-6010\nlisten e\n «bind ipv4@10.0.0.9:6005\n' +
+        'listen f\n bind [FD00:0::1]:82\nlisten g\n «bind fd00::1:82\n' +
+        'listen h\n bind "${VIP}:83"\nlisten i\n «bind "$VIP:83"\n',
+    ),
     good: [
+      cfg(
+        `${HEAD}listen a\n bind :80\nlisten b\n bind :::80 v6only\nlisten c\n bind 10.0.0.9:80\nlisten d\n bind quic4@:80\n`,
+      ),
+      cfg(`${HEAD}listen a\n bind :80-89\nlisten b\n bind :90\nlisten c\n bind :80\n disabled\n`),
       cfg(`${HEAD}${nova('bind 10.0.0.9:8774')}listen other\n bind 10.0.0.8:8774\n server a 10.0.0.3:80\n`),
       cfg(`${HEAD}frontend a\n bind :80\n default_backend x\nfrontend b\n bind :80\n default_backend x\nbackend x\n`),
       // Two processes, each with a file of its own.

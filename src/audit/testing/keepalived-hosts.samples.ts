@@ -8,6 +8,9 @@ const pair = (first: string, second: string): Tree => ({
   [`a/${FILE}`]: one(`${first}\n${VIP}`),
   [`b/${FILE}`]: one(`${second}\n${VIP}`),
 });
+const sends = (name: string, source: string, peer: string): string =>
+  `vrrp_instance ${name} {\n interface e0\n ${source}\n unicast_peer {\n  ${peer}\n }\n}\n`;
+const FIRST = sends('one', 'unicast_src_ip 10.0.0.1', '10.0.0.2');
 
 export const KEEPALIVED_HOSTS: Samples = {
   KA38: {
@@ -33,5 +36,20 @@ export const KEEPALIVED_HOSTS: Samples = {
       [FILE]: `${one(VIP)}«virtual_server 192.168.200.100 443 {\n delay_loop 6\n}\nvirtual_server 10.10.10.2 1358 {\n}\n`,
     },
     good: { [FILE]: `${one(VIP)}virtual_server 10.0.0.9 443 {\n delay_loop 6\n}\n` },
+  },
+  KA46: {
+    bad: {
+      [`a/${FILE}`]:
+        sends('one', '«unicast_src_ip 10.0.0.1', '10.0.0.2') + sends('two', '«unicast_src_ip 10.0.0.2', '10.0.0.1'),
+      [`b/${FILE}`]: FIRST + sends('two', '«unicast_src_ip 10.0.0.3', '10.0.0.2'),
+    },
+    good: [
+      { [FILE]: FIRST + sends('two', 'unicast_src_ip 10.0.0.1', '10.0.0.2') },
+      { [FILE]: FIRST + sends('two', 'unicast_src_ip 10.0.1.1', '10.0.1.2') },
+      { [FILE]: FIRST + sends('two', 'unicast_src_ip fd00::1', 'fd00::2') },
+      { [FILE]: FIRST + sends('two', '@b unicast_src_ip 10.0.0.2', '10.0.0.1') },
+      { [FILE]: FIRST + sends('one', 'unicast_src_ip 10.0.0.2', '10.0.0.1') },
+      { [`a/${FILE}`]: FIRST, [`b/${FILE}`]: sends('two', 'unicast_src_ip 10.0.0.2', '10.0.0.1') },
+    ],
   },
 };

@@ -21,6 +21,9 @@ function two(first: string, second: string): Tree {
 
 const clean = (tree: Tree): Tree =>
   Object.fromEntries(Object.entries(tree).map(([path, value]) => [path, value.replaceAll('«', '')]));
+const VIP = ' virtual_ipaddress {\n  10.0.0.9/24\n }';
+const DIRECTOR = 'virtual_server 10.0.0.9 80 {\n lb_kind DR\n}\n';
+const proxy = (address: string): Tree => ({ 'etc/haproxy/haproxy.cfg': `listen api\n bind ${address}\n` });
 const V3 = 'global_defs {\n vrrp_version 3\n}\n';
 const script = (lines: string): string => `vrrp_script chk {\n${lines}\n}\n`;
 const vips = (count: number): string =>
@@ -67,8 +70,31 @@ export const KEEPALIVED: Samples = {
     },
   },
   KA08: {
-    bad: vrrp(' priority 1'),
-    good: clean(vrrp(' track_script {\n  chk\n }')),
+    bad: {
+      ...vrrp(VIP),
+      ...proxy('10.0.0.9:80'),
+    },
+    good: [
+      { ...clean(vrrp(`${VIP}\n track_script {\n  chk\n }`)), ...proxy(':80') },
+      {
+        ...clean(vrrp(VIP, 'vrrp_sync_group all {\n group {\n  one\n }\n track_process {\n  p\n }\n}\n')),
+        ...proxy(':80'),
+      },
+      clean(vrrp(VIP)),
+      { ...clean(vrrp(VIP)), ...proxy('10.0.0.8:80') },
+      { ...clean(vrrp(VIP, DIRECTOR)), ...proxy(':1936') },
+    ],
+  },
+  KA45: {
+    bad: vrrp(VIP, DIRECTOR.replace('10.0.0.9', '10.0.0.8')),
+    good: [
+      clean(vrrp(`${VIP}\n track_script {\n  chk\n }`)),
+      clean(vrrp(VIP, DIRECTOR)),
+      clean(vrrp(`${VIP}\n virtual_routes {\n  default via 10.0.0.1\n }`)),
+      // These are KA08.
+      { ...clean(vrrp(VIP)), ...proxy(':80') },
+      { ...clean(vrrp(VIP)), 'etc/nginx/nginx.conf': 'stream {\n upstream api {\n  server 10.0.0.1:80;\n }\n}\n' },
+    ],
   },
   KA09: {
     bad: { [FILE]: `«global_defs {\n router_id a\n}\n${script(' script /bin/x')}` },
@@ -95,10 +121,18 @@ export const KEEPALIVED: Samples = {
       ' unicast_src_ip 10.0.0.1\n unicast_peer {\n  10.0.0.2\n  «10.0.0.1\n }',
       ' unicast_src_ip 10.0.0.2\n «unicast_peer {\n  10.0.0.3\n }',
     ),
-    good: two(
-      ' unicast_src_ip 10.0.0.1\n unicast_peer {\n  10.0.0.2\n }',
-      ' unicast_src_ip 10.0.0.2\n unicast_peer {\n  10.0.0.1\n }',
-    ),
+    good: [
+      two(
+        ' unicast_src_ip 10.0.0.1\n unicast_peer {\n  10.0.0.2\n }',
+        ' unicast_src_ip 10.0.0.2\n unicast_peer {\n  10.0.0.1\n }',
+      ),
+      // One file for all hosts, as in the manual.
+      clean(
+        vrrp(
+          ' @a unicast_src_ip 10.0.0.1\n @b unicast_src_ip 10.0.0.2\n unicast_peer {\n  @^a 10.0.0.1\n  @^b 10.0.0.2\n }',
+        ),
+      ),
+    ],
   },
   KA14: { bad: vrrp(' priority 1'), good: clean(vrrp(' unicast_peer {\n  10.0.0.2\n }')) },
   KA15: { bad: vrrp(' priority 1'), good: { 'etc/hosts': '127.0.0.1 localhost\n' }, undecided: true },

@@ -116,4 +116,15 @@ export const NEUTRON_NETWORKS: Samples = {
     bad: ml2('ovn', '[ovn]\n«ovn_nb_connection = tcp:10.0.0.1:6642'),
     good: ml2('ovn', '[ovn]\novn_nb_connection = tcp:10.0.0.1:6641\novn_sb_connection = tcp:10.0.0.1:6642'),
   },
+  OS84: {
+    bad: { 'etc/neutron/l3_agent.ini': '[DEFAULT]\n«external_network_bridge = br-ex\n' },
+    good: [
+      { 'etc/neutron/l3_agent.ini': '[DEFAULT]\nexternal_network_bridge =\n' },
+      { 'etc/neutron/l3_agent.ini': '[DEFAULT]\nexternal_network_bridge = ""\n' },
+      {
+        'etc/neutron/l3_agent.ini': '[DEFAULT]\nexternal_network_bridge = br-ex\n',
+        'etc/kolla/globals.yml': 'openstack_release: "stein"\n',
+      },
+    ],
+  },
 };

@@ -34,6 +34,8 @@ import { SAME_HOSTS } from './same-hosts.samples.ts';
 import { DASHBOARD } from './dashboard.samples.ts';
 import { ETCD } from './etcd.samples.ts';
 import type { Samples } from './sample.ts';
+import { LOG_INS } from './log-ins.samples.ts';
+import { RABBIT_BLOCKS } from './rabbit-blocks.samples.ts';
 import { RABBIT_NODES } from './rabbit-nodes.samples.ts';
 import { SLIPS } from './slips.samples.ts';
 import { STORAGE } from './storage.samples.ts';
@@ -78,4 +80,6 @@ export const SAMPLES: Samples = {
   ...MISSING_OPTIONS,
   ...OPENSTACK_RELEASES,
   ...BETWEEN_FILES,
+  ...LOG_INS,
+  ...RABBIT_BLOCKS,
 };

@@ -50,13 +50,25 @@ function boundByHost(estate: Estate): ReadonlyMap<string | undefined, ReadonlySe
 
 /** Addresses with one port; ranges, sockets and variables are left out. */
 function bindsOf(proxy: Proxy): readonly Bind[] {
-  return linesOf(proxy.section, 'bind').flatMap((line) =>
+  return bindLines(proxy).flatMap((line) =>
     (line.words[1]?.text ?? '').split(',').flatMap((text) => {
       const found = addressOf(text);
       if (found === undefined || line.words[1]?.expands === true) return [];
       return [{ address: found.address, port: found.port, proxy, line }];
     }),
   );
+}
+
+/** Old releases took an address behind the name of a section: it is given as the bind line that it stands for. */
+export function bindLines({ section }: Proxy): readonly HaproxyLine[] {
+  const lines = linesOf(section, 'bind');
+  const [head] = section.arguments;
+  if (head?.text.includes(':') !== true) return lines;
+  const { line, column } = head;
+  return [
+    { line, column, keyword: 'bind', conditional: section.conditional, words: [{ ...head, text: 'bind' }, head] },
+    ...lines,
+  ];
 }
 
 export function overlaps(one: Address, other: Address): boolean {
