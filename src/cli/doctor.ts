@@ -33,6 +33,7 @@ export const doctorCommand = command<DoctorFlags, string[]>({
   description: [
     'Reads log files, directories (a host’s /var/log, a directory per host) and tarballs; gzip too, of any size.',
     'Also what was pasted into a text file: the output of a command, some lines of a log, a whole question.',
+    'In 50 lines or fewer without an incident, known lines that are otherwise only counted as noise are explained.',
     'Knows the journal (text, json, export), syslog, MariaDB, RabbitMQ, HAProxy, Keepalived, Corosync, Pacemaker, DRBD,',
     'OpenStack services, OVN, Ceph. What began together on several hosts is one incident, its cause first.',
     'Given a spec (cluster.yaml), reads the journal and /var/log of its hosts over SSH instead.',

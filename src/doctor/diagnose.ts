@@ -7,6 +7,7 @@ import { joined } from './episodes.ts';
 import type { Episode } from './episodes.ts';
 import { incidentsOf } from './incidents.ts';
 import type { Incident } from './incidents.ts';
+import { SHORT_LINES } from './scan.ts';
 import type { FileStory } from './scan.ts';
 import { earlier, later } from './template.ts';
 import { bothMasters } from './virtual-routers.ts';
@@ -48,6 +49,8 @@ export interface DoctorReport extends FindingReport {
   readonly unexplained: readonly Unknown[];
   /** Lines that are known and mean nothing, or too few in a row to mean something. */
   readonly noise: Readonly<Record<string, number>>;
+  /** The noise itself, when the input is short and has no incident: somebody suspects these lines. */
+  readonly suspected: readonly Episode[];
   readonly files: readonly ReadFile[];
   /** What the configuration that lay beside the logs has to do with it. */
   readonly configuration: readonly Finding[];
@@ -99,6 +102,7 @@ export function diagnose({ stories, hostOf, undecided = [], configuration = [] }
     incidents,
     unexplained: unknowns(stories, names),
     noise: Object.fromEntries([...noise].toSorted(([a], [b]) => (a < b ? -1 : 1))),
+    suspected: incidents.length === 0 ? suspectedIn(stories) : [],
     files: stories.map((story) => readFile(story, names.of(undefined, story.path))),
     configuration: configuration.filter(({ rule }) => rules.has(rule)),
   };
@@ -127,6 +131,14 @@ class HostNames {
     const short = name.split('.')[0] ?? name;
     return this.#short.has(short) ? short : name;
   }
+}
+
+/** One episode of each signature. */
+function suspectedIn(stories: readonly FileStory[]): readonly Episode[] {
+  if (stories.reduce((sum, { lines }) => sum + lines, 0) > SHORT_LINES) return [];
+  const few = stories.flatMap(({ episodes }) => episodes.filter(({ signature }) => signature.atLeast !== undefined));
+  const all = [...few, ...stories.flatMap(({ harmless }) => harmless)];
+  return all.filter((each) => each === all.find(({ signature }) => signature === each.signature));
 }
 
 /** Fewer than one in so many lines are quotations. */

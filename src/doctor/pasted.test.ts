@@ -5,6 +5,7 @@ import { diagnose } from './diagnose.ts';
 import type { DoctorReport } from './diagnose.ts';
 import { LogIntake } from './intake.ts';
 import { Matcher } from './matcher.ts';
+import { jsonText } from './output/documents.ts';
 import { doctorText } from './output/terminal.ts';
 import { SIGNATURES } from './testing/scan-text.ts';
 
@@ -82,4 +83,27 @@ it('an exception that nobody knows is told by its service, its name and its sort
     ['exception.in-use', 'nova.compute.manager: WidgetInUse: Widget 7 turns already'],
   ]);
   expect(unexplained).toEqual([]);
+});
+
+const FEW = '2026-11-21T12:05:47.642Z|00034|bridge|WARN|could not open network device p1 (No such device)\n';
+const HARMLESS = "2026-11-21 12:03:04 7 [Warning] Aborted connection 7 to db: 'nova' user: 'nova'\n";
+const PLAIN = '2026-11-21T12:05:48.000Z|00035|bridge|INFO|bridge br0: using datapath ID 0000c63e91d07a44\n';
+const textOf = (log: string) => doctorText(reportOf('/home/me/a.log', log), { color: false, verbose: false });
+
+it.each([
+  ['too few', FEW, 'ovs.no-interface', '; an incident from 3 lines in a row'],
+  ['harmless', HARMLESS, 'database.aborted-connections', ''],
+])('known lines that are %s are explained in up to 50 lines, and stay noise', (_, line, id, limit) => {
+  const text = textOf(line + PLAIN.repeat(49));
+  expect(text).toContain(`alone usually harmless${limit}  [/home/me/a.log:1]\n   | ${line}   ${id}: `);
+  expect(text).toContain('do now:');
+  expect(textOf(line + PLAIN.repeat(50))).not.toContain(id);
+  const json: unknown = JSON.parse(jsonText(reportOf('/home/me/a.log', line)));
+  expect(json).toMatchObject({ findings: [], incidents: [], noise: { [id]: 1 } });
+  expect(json).not.toHaveProperty('suspected');
+});
+
+it('noise is explained once, and not beside an incident', () => {
+  expect(textOf(FEW + FEW.replace('T12', 'T14')).match(/usually harmless/g)).toHaveLength(1);
+  expect(textOf(HARMLESS + FEW.repeat(3))).not.toContain('usually harmless');
 });

@@ -18,6 +18,8 @@ import { VirtualRouters } from './virtual-routers.ts';
 import type { Mastership } from './virtual-routers.ts';
 import { masked } from '../lib/mask.ts';
 
+/** Whoever hands in no more than this has chosen the lines. */
+export const SHORT_LINES = 50;
 /** Times of one file jump back by less when several processes write it. */
 const CLOCK_BACK_MS = 60_000;
 /** How far back the line is looked for that a line without a time belongs to. */
@@ -45,6 +47,8 @@ export interface FileStory {
   readonly episodes: readonly Episode[];
   readonly unexplained: readonly Unexplained[];
   readonly noise: ReadonlyMap<string, number>;
+  /** The noise of its first SHORT_LINES lines, with the lines. */
+  readonly harmless: readonly Episode[];
   /** Lines with a time that no reader understands, of all those with one, as far as they were looked at. */
   readonly unread?: { readonly count: number; readonly of: number; readonly example: string };
   /** Its lines name no year: it was guessed from the file's own time, `newest`. */
@@ -68,6 +72,7 @@ export class FileScan {
   readonly #options: ScanOptions;
   readonly #parser: LineParser;
   readonly #episodes = new Episodes();
+  readonly #harmless = new Episodes();
   readonly #templates = new Templates();
   readonly #records = new Records(this.#templates, (match, { line, text, number }) =>
     this.#keep(match, line, { text, number }),
@@ -135,6 +140,7 @@ export class FileScan {
       episodes: this.#episodes.all(),
       unexplained: this.#templates.all(),
       noise: this.#noise,
+      harmless: this.#harmless.all(),
       yearless: this.#yearless,
       ...(this.#unread === undefined ? {} : { unread: { ...this.#unread, of: this.#unread.count + this.#timed } }),
       newest: this.#options.times.newest,
@@ -158,9 +164,9 @@ export class FileScan {
     if (boot !== undefined && this.#others) this.#keep(boot.match, boot.line, { text: boot.text, number: boot.number });
     for (const match of matches) {
       if (match.signature.derived !== undefined || this.#isOrdinary(match.signature, line)) continue;
-      if (match.signature.noise === true)
-        this.#noise.set(match.signature.id, (this.#noise.get(match.signature.id) ?? 0) + 1);
-      else this.#keep(match, line, { text, number: at.number });
+      const { id, noise = false } = match.signature;
+      if (noise) this.#noise.set(id, (this.#noise.get(id) ?? 0) + 1);
+      if (!noise || at.number <= SHORT_LINES) this.#keep(match, line, { text, number: at.number });
     }
     if (matches.length === 0)
       this.#records.leave(seen, line.message.trim() === '' ? this.#following(at) : line.message);
@@ -184,7 +190,7 @@ export class FileScan {
       ...time,
       text: masked(at.text.slice(0, LONGEST_TEXT)),
     };
-    this.#episodes.add({ match, host: line.host, evidence });
+    (match.signature.noise === true ? this.#harmless : this.#episodes).add({ match, host: line.host, evidence });
   }
 
   /** What stands below a line that only says that there is an error. */

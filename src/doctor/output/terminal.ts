@@ -1,5 +1,5 @@
 // A diagnosis for people: incidents, the most severe first, each as its story with the cause marked, then what to do.
-// Errors without explanation by template; noise as numbers. Times are UTC.
+// Errors without explanation by template; noise as numbers, in a short input explained too. Times are UTC.
 import { formatDuration, listed, plural } from '../../lib/text.ts';
 import { formatPosition } from '../../model/error.ts';
 import type { Severity } from '../../model/finding.ts';
@@ -36,6 +36,7 @@ export function doctorText(report: DoctorReport, options: TextOptions): string {
     ...shown.map((incident) => incidentText(incident, options, told)),
     ...configurationLines(report),
     ...unexplainedLines(report, options),
+    ...report.suspected.flatMap(suspectedLines),
     ...noiseLines(report, options),
     ...report.undecided.map(({ rule, missing }) => `undecided (${rule}): needs ${missing}`),
     ...(hidden === 0 ? [] : [`${plural(hidden, 'incident')} of level info left out (--verbose shows them)`]),
@@ -190,6 +191,19 @@ function sinceText({ first }: Unknown, above: Unknown | undefined): string {
   if (first === undefined) return '';
   const seconds = above?.first === undefined ? Number.NaN : (Date.parse(first) - Date.parse(above.first)) / 1000;
   return (seconds < NEAR_SECONDS ? `+${formatDuration(seconds)}` : first.slice(0, 19)).padEnd(21);
+}
+
+function suspectedLines(episode: Episode): readonly string[] {
+  const { signature, evidence } = episode;
+  const { atLeast } = signature;
+  const limit = atLeast === undefined ? '' : `; an incident from ${atLeast} lines in a row`;
+  const where = evidence[0] === undefined ? '' : `  [${formatPosition(evidence[0])}]`;
+  return [
+    `Known, and alone usually harmless${limit}${where}`,
+    ...evidenceLines(episode),
+    ...adviceLines(signature, true),
+    '',
+  ];
 }
 
 function noiseLines({ noise }: DoctorReport, { verbose }: TextOptions): readonly string[] {
