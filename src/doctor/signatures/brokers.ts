@@ -8,7 +8,7 @@ const signatures: readonly Signature[] = [
     layer: 'messaging',
     title: 'A queue exists, and nobody in RabbitMQ answers for it',
     pattern:
-      /failed to perform operation on queue '(?<queue>[^']+)' in vhost '[^']*' due to timeout|[Qq]ueue '(?<other>[^']+)' in vhost '[^']*' (?:process is stopped by supervisor|is down|has crashed|did not (?:reply|respond))|\(541\) INTERNAL_ERROR(?! - access to vhost)|leader (?:not known|unknown).{0,60}(?:queue|retried)/,
+      /failed to perform operation on queue '(?<queue>[^']+)' in vhost '[^']*' due to timeout|[Qq]ueue '(?<other>[^']+)' in vhost '[^']*' (?:process is stopped by supervisor|is down|has crashed|did not (?:reply|respond))|\(541\) INTERNAL_ERROR(?! - access to vhost| - Feature )|leader (?:not known|unknown).{0,60}(?:queue|retried)/,
     hints: ['failed to perform operation on queue', "ueue '", 'INTERNAL_ERROR', 'leader not known', 'leader unknown'],
     says: 'queue {queue}{other} does not answer',
     symptom: 'Services that use the queue time out, reconnect, and time out again; others work.',

@@ -96,6 +96,25 @@ const signatures: readonly Signature[] = [
     prevent: 'Set the option back to false afterwards.',
     source: 'Ceph 16.2.15: messages in ceph-mon',
   },
+  {
+    id: 'ceph.reclaim-refused',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'The monitors refuse a client that does not prove its global_id',
+    pattern:
+      /cephx server (?<entity>[\w.-]{1,80}): +attempt to reclaim global_id \d+ (?<why>without presenting ticket|using bad ticket)/,
+    hints: ['attempt to reclaim global_id'],
+    says: '{entity} is refused: it comes back {why}',
+    symptom: 'This client gets "permission denied" with the right key.',
+    meaning:
+      '`auth_allow_insecure_global_id_reclaim` is false and the client is too old for that. A bad ticket also comes from a new client that was cut off until its ticket ran out.',
+    now: [
+      'Upgrade the Ceph libraries of the client (in its container too), and restart it; a new client needs only the restart',
+      'Until then, at the price of the protection: `ceph config set mon auth_allow_insecure_global_id_reclaim true`',
+    ],
+    prevent: 'Switch it off only when `ceph health detail` names no old client.',
+    source: 'Ceph: src/auth/cephx/CephxServiceHandler.cc',
+  },
 ];
 
 export default signatures;

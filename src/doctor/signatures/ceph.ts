@@ -208,13 +208,14 @@ const signatures: readonly Signature[] = [
     says: 'Ceph does not let a client in {keyring}',
     symptom: 'Whatever needs Ceph on this host hangs or fails.',
     meaning:
-      'Timed out: no quorum, or the monitors in ceph.conf are old addresses. Bad method: the key is not the one the monitors know. No keyring: /etc/ceph/ceph.client.NAME.keyring is missing on this host or unreadable.',
+      'Timed out: no quorum, or the monitors in ceph.conf are old addresses. Bad method: the key is not the one the monitors know, or the client is too old for monitors that forbid insecure global_id reclaim. No keyring: /etc/ceph/ceph.client.NAME.keyring is missing on this host or unreadable.',
     now: [
       '`nc -vz MON 3300; nc -vz MON 6789`; compare mon_host with `ceph mon dump` on a monitor',
       '`ceph auth get client.NAME` against /etc/ceph/ceph.client.NAME.keyring; its owner and mode',
+      'The key is right: `ceph config get mon auth_allow_insecure_global_id_reclaim`; when false, upgrade the Ceph libraries of the client (in its container too)',
     ],
     prevent: 'All monitors in mon_host; keyrings deployed with owner.',
-    source: 'Ceph: src/mon/MonClient.cc, src/auth/KeyRing.cc',
+    source: 'Ceph: src/mon/MonClient.cc, src/auth/KeyRing.cc, src/auth/cephx/CephxServiceHandler.cc',
   },
   {
     id: 'ceph.crashed',

@@ -178,6 +178,25 @@ const signatures: readonly Signature[] = [
     prevent: '`hastack audit /etc/corosync` names such characters.',
     source: 'Corosync: exec/coroparse.c',
   },
+  {
+    id: 'corosync.on-loopback',
+    severity: 'warning',
+    layer: 'network',
+    title: 'Corosync listens on the loopback address',
+    pattern: /The network interface \[(?<address>127\.[\d.]{5,11}|::1)\] is now up/,
+    hints: ['The network interface [127.', 'The network interface [::1]'],
+    programs: /corosync/,
+    says: 'Corosync uses {address}, which no other host reaches',
+    symptom: 'The host sees no other member, or Corosync does not finish its start.',
+    meaning:
+      'The name in ring0_addr resolves to loopback, mostly by a line of /etc/hosts; or corosync.conf is still the example of the package. Right only for a cluster of one host.',
+    now: [
+      '`getent ahosts NAME`; in /etc/hosts take the name off the lines of 127.0.0.1, 127.0.1.1 and ::1, and give it its real address',
+      '`systemctl restart corosync pacemaker`',
+    ],
+    prevent: 'Addresses, not names, in ring0_addr.',
+    source: 'Corosync: exec/totemudpu.c, exec/totemudp.c',
+  },
 ];
 
 export default signatures;

@@ -236,13 +236,15 @@ const signatures: readonly Signature[] = [
     layer: 'cluster',
     title: 'Keepalived has no address to send from',
     pattern:
-      /\((?<vip>[^)]+)\):? entering FAULT state \((?<why>no IPv[46] address for interface|src address not configured)\)/i,
-    hints: ['address for interface)', 'src address not configured)'],
-    says: '{vip} is in fault: {why}',
+      /\((?<vip>[^)]+)\):? entering FAULT state \((?<why>no IPv[46] address for interface|src address not configured)\)|Cannot find an IP address to use for interface(?: (?<nic>\S+))?/i,
+    hints: ['address for interface)', 'src address not configured)', 'Cannot find an IP address to use'],
+    says: '{vip}{nic} has no address to send from ({why})',
     symptom: 'This host does not take the VIP.',
-    meaning: 'The interface had no address when Keepalived started, or unicast_src_ip is not an address of this host.',
+    meaning:
+      'The interface has no address of its own (a VIP does not count) or had none when Keepalived started, or unicast_src_ip is not an address of this host.',
     now: [
       '`ip -br address`',
+      'Give the interface an address, or name one in `interface` that has one: the VIP stays where it is with `dev NAME`',
       'Correct unicast_src_ip; or start it again after the network: `systemctl restart keepalived`',
     ],
     prevent: 'keepalived.service after network-online.target.',

@@ -81,8 +81,8 @@ const signatures: readonly Signature[] = [
     layer: 'service',
     title: 'Glance is told of no store',
     pattern:
-      /Specify at least 'filesystem_store_datadir'|Could not find (?<option>\w+_store_\w+) in configuration options|Store for scheme \w+ not found/,
-    hints: ['Specify at least ', 'in configuration options', 'Store for scheme '],
+      /Specify at least 'filesystem_store_datadir'|Could not find (?<option>\w+_store_\w+) in configuration options/,
+    hints: ['Specify at least ', 'in configuration options'],
     programs: /glance/,
     says: 'Glance finds no store for images in its file',
     symptom: 'Images are neither stored nor cleaned up.',

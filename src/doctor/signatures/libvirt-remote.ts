@@ -60,8 +60,7 @@ const signatures: readonly Signature[] = [
     severity: 'warning',
     layer: 'service',
     title: 'libvirt refuses the log-in of Nova',
-    pattern:
-      /^(?!.*(?:igration failure|Connection to libvirt)).*?authentication failed: (?:Failed to start SASL negotiation|authentication failed)/,
+    pattern: /authentication failed: (?:Failed to start SASL negotiation|authentication failed)/,
     hints: ['Failed to start SASL negotiation', 'authentication failed: authentication failed'],
     says: 'the log-in to libvirt by SASL fails',
     symptom: 'nova-compute does not start, or live migration fails at once.',
@@ -99,7 +98,7 @@ const signatures: readonly Signature[] = [
     layer: 'service',
     title: 'The target cannot take over the state of an instance',
     pattern:
-      /^(?!.*(?:monitor|igration failure)).*?(?:load of migration failed: Invalid argument|error while loading state for instance 0x\w+ of device '(?<device>[^']+)'|Unknown ramblock "(?<block>[^"]+)")/,
+      /(?:load of migration failed: Invalid argument|error while loading state for instance 0x\w+ of device '(?<device>[^']+)'|Unknown ramblock "(?<block>[^"]+)")/,
     hints: ['load of migration failed: Inv', 'error while loading state for', 'Unknown ramblock'],
     says: 'QEMU on the target cannot load an instance ({device}{block})',
     symptom: 'Live migration fails, always for the same instances; they run on at the source.',
@@ -118,7 +117,7 @@ const signatures: readonly Signature[] = [
     severity: 'warning',
     layer: 'service',
     title: 'A connection to libvirt ended for silence',
-    pattern: /^(?!.*(?:igration failure|Connection to libvirt)).*?connection closed due to keepalive timeout/,
+    pattern: /connection closed due to keepalive timeout/,
     hints: ['due to keepalive timeout'],
     says: 'libvirt closes a connection that stayed silent',
     symptom: 'The compute service is disabled for moments; migrations break off.',

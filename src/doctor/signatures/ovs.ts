@@ -33,10 +33,11 @@ const signatures: readonly Signature[] = [
     says: 'Open vSwitch misses interface {nic} ({why})',
     symptom: 'A tap of an instance that is gone: none. A network card: that network is cut off on this host.',
     meaning:
-      'The card has another name since an update or a move, or the port of a deleted instance was left in the bridge.',
+      'The card has another name since an update or a move, or the port of a deleted instance was left in the bridge. Or the port was added for a device that does not exist: Open vSwitch makes one only for type=internal.',
     now: [
       '`ovs-vsctl show | grep -B2 error; ip -br link`',
       'A port nobody needs: `ovs-vsctl del-port NAME`; a card: mend its name, `ovs-vsctl add-port BRIDGE NIC`',
+      'A port that Open vSwitch is to make itself: `ovs-vsctl set Interface NAME type=internal`',
     ],
     prevent: 'Names of cards by MAC address (systemd.link).',
     source: 'Open vSwitch: lib/netdev.c, vswitchd/bridge.c',

@@ -65,7 +65,7 @@ const signatures: readonly Signature[] = [
     severity: 'critical',
     layer: 'storage',
     title: 'A qcow2 disk is damaged',
-    pattern: /^(?!.*(?:monitor|qemu-img: Could not open)).*?qcow2: (?:Marking image as corrupt|Image is corrupt)/,
+    pattern: /qcow2: (?:Marking image as corrupt|Image is corrupt)/,
     hints: ['qcow2: Marking image as corrupt', 'qcow2: Image is corrupt'],
     says: 'QEMU finds a qcow2 disk damaged',
     symptom: 'The instance gets I/O errors and does not start again.',
@@ -84,7 +84,7 @@ const signatures: readonly Signature[] = [
     layer: 'service',
     title: 'QEMU cannot open a disk in Ceph',
     pattern:
-      /^(?!.*(?:monitor|igration failure)).*?(?:(?:'blockdev-add'|"driver":"rbd"|file=rbd:)[^\n]{0,900}?: (?<what>error connecting|error reading header from [\w.-]+)): (?<why>[A-Z][\w /]{1,40})/,
+      /(?:(?:'blockdev-add'|"driver":"rbd"|file=rbd:)[^\n]{0,900}?: (?<what>error connecting|error reading header from [\w.-]+)): (?<why>[A-Z][\w /]{1,40})/,
     hints: [': error connecting: ', 'error reading header from'],
     says: 'QEMU and Ceph: {what}: {why}',
     symptom: 'The instance does not start, or the volume is not attached.',

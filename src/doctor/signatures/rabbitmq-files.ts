@@ -70,8 +70,13 @@ const signatures: readonly Signature[] = [
     layer: 'messaging',
     title: 'The list of enabled plugins cannot be read or written',
     pattern:
-      /cannot_(?:read|write)_enabled_plugins_file|Could not (?:read|update) enabled plugins file at \S+: the file/,
-    hints: ['_enabled_plugins_file', 'enabled plugins file at'],
+      /malformed_enabled_plugins_file|failed_to_update_enabled_plugins_file|cannot_(?:read|write)_enabled_plugins_file|Could not (?:read|update) enabled plugins file at \S+: the file/,
+    hints: [
+      'malformed_enabled_plugins_file',
+      'failed_to_update_enabled_plugins_file',
+      '_enabled_plugins_file',
+      'enabled plugins file at',
+    ],
     says: 'enabled_plugins cannot be used',
     symptom: 'RabbitMQ does not start, or rabbitmq-plugins fails.',
     meaning:
@@ -88,8 +93,14 @@ const signatures: readonly Signature[] = [
     severity: 'critical',
     layer: 'messaging',
     title: 'RabbitMQ cannot write into its data directory',
-    pattern: /cannot_create_(?:mnesia|db|plugins_expand)_dir|cannot_delete_plugins_expand_dir/,
-    hints: ['cannot_create_mnesia_dir', 'cannot_create_db_dir', '_plugins_expand_dir'],
+    pattern:
+      /failed_to_create_feature_flags_file_directory|cannot_create_(?:mnesia|db|plugins_expand)_dir|cannot_delete_plugins_expand_dir/,
+    hints: [
+      'failed_to_create_feature_flags_file_directory',
+      'cannot_create_mnesia_dir',
+      'cannot_create_db_dir',
+      '_plugins_expand_dir',
+    ],
     says: 'RabbitMQ cannot write its data directory',
     symptom: DOWN,
     meaning:

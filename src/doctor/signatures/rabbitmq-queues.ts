@@ -7,8 +7,8 @@ const signatures: readonly Signature[] = [
     severity: 'critical',
     layer: 'messaging',
     title: 'RabbitMQ no longer takes transient queues',
-    pattern: /internal_error: "?Feature `transient_nonexcl_queues`/,
-    hints: ['transient_nonexcl_queues` is deprecated'],
+    pattern: /(?:internal_error: "?|INTERNAL_ERROR - )Feature [`']?transient_nonexcl_queues/,
+    hints: ['transient_nonexcl_queues'],
     says: 'queues that are neither durable nor exclusive are refused',
     symptom: 'Services connect and cannot declare their queues; calls time out.',
     meaning:

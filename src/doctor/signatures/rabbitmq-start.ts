@@ -30,18 +30,26 @@ const signatures: readonly Signature[] = [
     layer: 'messaging',
     title: 'Feature flags were not enabled before an upgrade of RabbitMQ',
     pattern:
-      /`(?<flag>\w+)`: required feature flag not enabled|disabled_required_feature_flag,(?<other>\w+)|incompatible_feature_flags/,
-    hints: ['required feature flag not enabled', 'disabled_required_feature_flag', 'incompatible_feature_flags'],
+      /`(?<flag>\w+)`: required feature flag not enabled|disabled_required_feature_flag,(?<other>\w+)|incompatible_feature_flags|failed_to_initialize_feature_flags_registry|Failed to initialize feature flags registry/,
+    hints: [
+      'required feature flag not enabled',
+      'disabled_required_feature_flag',
+      'incompatible_feature_flags',
+      'initialize_feature_flags_registry',
+      'initialize feature flags registry',
+    ],
     says: 'RabbitMQ does not start: feature flag {flag}{other} is not enabled',
     symptom: DOWN,
-    meaning: 'The new release needs flags that the old one should have enabled while all members were up.',
+    meaning:
+      'The new release needs flags that the old one should have enabled while all members were up; or the upgrade skipped a release.',
     now: [
       'Put the old release back on this member and start it',
       'With all members up: `rabbitmqctl enable_feature_flag all`, then `rabbitmqctl list_feature_flags`',
-      'Upgrade again, one member after the other',
+      'Upgrade again, one member after the other and one release after the other',
     ],
     prevent: '`rabbitmqctl enable_feature_flag all` after every upgrade; no release left out.',
-    source: 'RabbitMQ: deps/rabbit/src/rabbit_ff_registry_factory.erl; guide: Feature flags',
+    source:
+      'RabbitMQ: deps/rabbit/src/rabbit_ff_registry_factory.erl, rabbit_prelaunch_feature_flags.erl; guide: Feature flags',
   },
   {
     id: 'rabbitmq.host-name',

@@ -40,9 +40,11 @@ import horizon from './horizon.ts';
 import host from './host.ts';
 import identity from './identity.ts';
 import instances from './instances.ts';
+import keepalivedDropped from './keepalived-dropped.ts';
 import keepalivedInstances from './keepalived-instances.ts';
 import keepalivedSetup from './keepalived-setup.ts';
 import kernel from './kernel.ts';
+import kernelModules from './kernel-modules.ts';
 import keystoneLogIn from './keystone-log-in.ts';
 import leftUndone from './left-undone.ts';
 import libvirt from './libvirt.ts';
@@ -80,6 +82,7 @@ import placement from './placement.ts';
 import proxy from './proxy.ts';
 import qemuDisks from './qemu-disks.ts';
 import qemuHardware from './qemu-hardware.ts';
+import rabbitmqBoot from './rabbitmq-boot.ts';
 import rabbitmqClients from './rabbitmq-clients.ts';
 import rabbitmqFiles from './rabbitmq-files.ts';
 import rabbitmqQueues from './rabbitmq-queues.ts';
@@ -142,9 +145,11 @@ export const SIGNATURE_FAMILIES = [
   host,
   identity,
   instances,
+  keepalivedDropped,
   keepalivedInstances,
   keepalivedSetup,
   kernel,
+  kernelModules,
   keystoneLogIn,
   leftUndone,
   libvirt,
@@ -182,6 +187,7 @@ export const SIGNATURE_FAMILIES = [
   proxy,
   qemuDisks,
   qemuHardware,
+  rabbitmqBoot,
   rabbitmqClients,
   rabbitmqFiles,
   rabbitmqQueues,
@@ -245,9 +251,11 @@ export type SignatureFamily =
   | 'host'
   | 'identity'
   | 'instances'
+  | 'keepalived-dropped'
   | 'keepalived-instances'
   | 'keepalived-setup'
   | 'kernel'
+  | 'kernel-modules'
   | 'keystone-log-in'
   | 'left-undone'
   | 'libvirt'
@@ -285,6 +293,7 @@ export type SignatureFamily =
   | 'proxy'
   | 'qemu-disks'
   | 'qemu-hardware'
+  | 'rabbitmq-boot'
   | 'rabbitmq-clients'
   | 'rabbitmq-files'
   | 'rabbitmq-queues'

@@ -117,6 +117,27 @@ const signatures: readonly Signature[] = [
     prevent: 'TLS everywhere, or nowhere behind the load balancer.',
     source: 'OpenSSL: ssl/record',
   },
+  {
+    id: 'service.peer-on-loopback',
+    severity: 'critical',
+    layer: 'service',
+    title: 'A service looks for another one on its own host',
+    pattern:
+      /(?:Unable to establish connection to|Error finding address for) https?:\/\/(?<peer>(?:127\.[\d.]{5,11}|localhost|\[::1\])(?::\d+|(?=\/)))|ConnectionPool\(host='(?<host>127\.[\d.]{5,11}|localhost|::1)', port=(?:5000|35357|8004|877[468]|9292|9311|9696|9876)\): Max retries exceeded/,
+    hints: ['Unable to establish connection to', 'Error finding address for', 'ConnectionPool(host='],
+    audit: ['OS14'],
+    says: 'an API is called at {peer}{host}, where nothing answers',
+    symptom: 'What needs both services fails on this host.',
+    meaning:
+      'The address is a default or an example: the section for the other service is missing or not in effect in the file of the caller, or the catalogue holds this address. Where all runs on one host, the API is down.',
+    now: [
+      'In the file of the caller on this host (nova.conf for Nova), the section of the port: 9696 [neutron], 9292 [glance], 8776 [cinder], 8778 [placement], 8774 [nova], 5000 [keystone_authtoken]',
+      'Write the floating address in `auth_url`, and in `endpoint_override` if it is set (old releases: `url`, `api_servers`); restart the caller',
+      '`openstack endpoint list` shows no 127.0.0.1 or localhost; one host for all: `ss -ltnp | grep PORT`',
+    ],
+    prevent: 'The same sections on controllers and compute hosts; endpoints at the floating address.',
+    source: 'keystoneauth: keystoneauth1/session.py',
+  },
 ];
 
 export default signatures;

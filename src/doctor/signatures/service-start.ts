@@ -9,9 +9,9 @@ const signatures: readonly Signature[] = [
     severity: 'critical',
     layer: 'service',
     title: 'One service does not reach the API of another',
-    // Keystone has a signature of its own. What is tried again has not failed yet.
+    // Keystone and the loopback address have signatures of their own. What is tried again has not failed yet.
     pattern:
-      /^(?!.*Retrying in [\d.]+s).*?Unable to establish connection to https?:\/\/(?![^/\s]*:(?:5000|35357)\b)(?<peer>[^/\s]+)/,
+      /^(?!.*Retrying in [\d.]+s).*?Unable to establish connection to https?:\/\/(?![^/\s]*:(?:5000|35357)\b|(?:127\.[\d.]{5,11}|localhost|\[::1\])[:/])(?<peer>[^/\s]+)/,
     hints: ['Unable to establish connection to'],
     says: 'the API at {peer} does not answer',
     symptom: 'What needs both services fails.',

@@ -179,6 +179,7 @@ const signatures: readonly Signature[] = [
     now: [
       '`enabled_backends = NAME:rbd` in [DEFAULT], a section [NAME], `default_backend = NAME` in [glance_store]; up to Stein: `stores` and `default_store`',
       'Old images: keep their store in the list',
+      'Only the scrubber or the cache says it: copy [glance_store] from glance-api.conf into its own file',
     ],
     prevent: 'Never take a store out while images use it.',
     source: 'glance manual: Multi store support; glance_store/exceptions.py',

@@ -79,10 +79,10 @@ const signatures: readonly Signature[] = [
     layer: 'service',
     title: 'A volume is in a state in which nothing can be done',
     pattern:
-      /[Vv]olume(?: '?[0-9a-f-]{3,36}'?)? status must be (?<wanted>[^,.]{1,60}?)(?:[,.]|$| and\b| to reserve| \(HTTP)/,
+      /[Vv]olume(?: '?[0-9a-f-]{3,36}'?)? status must be (?!.{0,200}must not be migrating)(?<wanted>[^,.]{1,60}?)(?:[,.]|$| and\b| to reserve| \(HTTP)/,
     hints: ['status must be '],
     says: 'a volume is not {wanted}',
-    symptom: 'Attach, detach or delete is refused.',
+    symptom: 'Attach, detach or extend is refused.',
     meaning:
       'Something earlier was cut off: a restart of cinder-volume or a lost message leaves "attaching", "detaching", "deleting".',
     now: [
@@ -109,6 +109,24 @@ const signatures: readonly Signature[] = [
     ],
     prevent: '`rbd_flatten_volume_from_snapshot = true`, when clones outlive their origin.',
     source: 'cinder: cinder/volume/drivers/rbd.py',
+  },
+  {
+    id: 'cinder.volume-held',
+    severity: 'warning',
+    layer: 'service',
+    title: 'Cinder refuses to delete or move a volume that something depends on',
+    pattern: /must not be migrating, (?:attached|have snapshots)/,
+    hints: ['must not be migrating, '],
+    says: 'a volume is not deleted or moved: something still holds it',
+    symptom: 'The request is refused; the volume stays as it is.',
+    meaning:
+      'Cinder lists all conditions, not the one that failed. Mostly the volume has snapshots or is attached; else it is in a group, a transfer or a migration, or busy. Resetting its state removes none of these ties.',
+    now: [
+      '`openstack volume show ID`: attachments, group_id, migration_status, status; `openstack volume snapshot list --all-projects --volume ID`; `openstack volume transfer request list`',
+      'Delete the snapshots that nobody needs, detach it (`openstack server remove volume SERVER ID`), take it out of its group or transfer, or let the migration end; then ask again',
+    ],
+    prevent: 'Clean up in this order: attachments, snapshots, volumes.',
+    source: 'cinder: cinder/volume/api.py',
   },
 ];
 

@@ -210,14 +210,23 @@ export const AGENTS: LogSamples = {
     ],
     good: [oslo('DEBUG', 'os_brick', 'iscsiadm: No active sessions.')],
   },
-  'cinder.wrong-state': one(
-    oslo(
-      'ERROR',
-      'cinder.volume.api',
-      'Volume status must be available or in-use to reserve, but the status is attaching.',
-    ),
-    oslo('INFO', 'cinder.volume.api', 'Volume status updated'),
-  ),
+  'cinder.wrong-state': {
+    bad: [
+      oslo(
+        'ERROR',
+        'cinder.volume.api',
+        'Volume status must be available or in-use to reserve, but the status is attaching.',
+      ),
+    ],
+    good: [
+      oslo('INFO', 'cinder.volume.api', 'Volume status updated'),
+      oslo(
+        'ERROR',
+        'cinder.api',
+        'Volume status must be available or error and must not be migrating, attached, belong to a group, have snapshots',
+      ),
+    ],
+  },
   'cinder.volume-busy': one(
     oslo('ERROR', 'cinder.volume.drivers.rbd', 'rbd.ImageBusy: [errno 16] RBD image is busy (error removing image)'),
     oslo('INFO', 'cinder.volume.manager', 'Deleted volume successfully.'),

@@ -40,6 +40,8 @@ export const BROKER_AND_CLUSTER: LogSamples = {
   },
   'rabbitmq.plugins-file': {
     bad: [
+      '2026-11-21 12:03:04.123456+00:00 [error] <0.1.0> Error during startup: {error,malformed_enabled_plugins_file}',
+      '2026-11-21 12:03:04.123456+00:00 [error] <0.1.0> Error during startup: {error,failed_to_update_enabled_plugins_file}',
       rabbit('{error,{cannot_read_enabled_plugins_file,"/etc/rabbitmq/enabled_plugins",eacces}}'),
       printed(
         'Could not update enabled plugins file at /etc/rabbitmq/enabled_plugins: the file does not exist or permission was denied (EACCES)',
@@ -49,6 +51,7 @@ export const BROKER_AND_CLUSTER: LogSamples = {
   },
   'rabbitmq.directory-unwritable': {
     bad: [
+      '2026-11-21 12:03:04.123456+00:00 [error] <0.1.0> Error during startup: {error,failed_to_create_feature_flags_file_directory}',
       rabbit('{error,{cannot_create_mnesia_dir,"/var/lib/rabbitmq/mnesia/rabbit@ctl1/",eacces}}'),
       rabbit('{cannot_delete_plugins_expand_dir,'),
     ],
@@ -77,6 +80,7 @@ export const BROKER_AND_CLUSTER: LogSamples = {
   },
   'rabbitmq.transient-queues-denied': {
     bad: [
+      '2026-11-21 12:03:04.123 9 ERROR oslo.messaging [-] Queue.declare: (541) INTERNAL_ERROR - Feature `transient_nonexcl_queues` is deprecated.',
       rabbit(
         'operation queue.declare caused a connection exception internal_error: "Feature `transient_nonexcl_queues` is deprecated.\\nBy default, this feature is not permitted anymore.',
       ),

@@ -228,12 +228,17 @@ export const CLASSES: LogSamples = {
     oslo('octavia.api', "Provider 'ovn' is not enabled."),
     oslo('octavia.api', "Provider 'ovn' is enabled."),
   ),
-  'rabbitmq.queue-stuck': one(
-    neutron(
-      "basic.consume: (404) NOT_FOUND - failed to perform operation on queue 'q-agent' in vhost '/' due to timeout",
-    ),
-    neutron("basic.consume: (404) NOT_FOUND - no queue 'q-agent' in vhost '/'"),
-  ),
+  'rabbitmq.queue-stuck': {
+    bad: [
+      neutron(
+        "basic.consume: (404) NOT_FOUND - failed to perform operation on queue 'q-agent' in vhost '/' due to timeout",
+      ),
+    ],
+    good: [
+      neutron("basic.consume: (404) NOT_FOUND - no queue 'q-agent' in vhost '/'"),
+      '2026-11-21 12:03:04.123 9 ERROR oslo.messaging [-] Queue.declare: (541) INTERNAL_ERROR - Feature `transient_nonexcl_queues` is deprecated.',
+    ],
+  },
   'messaging.closed-by-broker': {
     bad: [
       [

@@ -74,6 +74,7 @@ export const EDGE: LogSamples = {
   },
   'keepalived.no-address': {
     bad: [
+      `${K}(VI_1): Cannot find an IP address to use for interface eth1`,
       `${K}(VI_1) entering FAULT state (no IPv4 address for interface)`,
       `${K}(VI_1): entering FAULT state (src address not configured)`,
     ],

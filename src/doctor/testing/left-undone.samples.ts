@@ -27,7 +27,7 @@ export const LEFT_UNDONE: LogSamples = {
       oslo('glance.store.filesystem', "Specify at least 'filesystem_store_datadir' or 'filesystem_store_datadirs' option"),
       oslo('glance.store.swift', 'Could not find swift_store_auth_address in configuration options.'),
     ],
-    good: [oslo('glance.store.swift', 'Could not find the object in Swift.')],
+    good: [oslo('glance.scrubber', 'Store for scheme rbd not found'), oslo('glance.store.swift', 'Could not find the object in Swift.')],
   },
   'identity.address-without-version': {
     bad: [

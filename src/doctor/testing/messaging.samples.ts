@@ -15,6 +15,7 @@ export const MESSAGING: LogSamples = {
   },
   'rabbitmq.feature-flags': {
     bad: [
+      `${R}Error during startup: {error,failed_to_initialize_feature_flags_registry}`,
       `${R}Feature flags: \`stream_queue\`: required feature flag not enabled! It must be enabled before upgrading RabbitMQ.`,
       `${R}{error,{disabled_required_feature_flag,classic_mirrored_queue_version}}`,
     ],

@@ -92,6 +92,7 @@ export const REQUESTS: LogSamples = {
         'nova',
         'Failure: Unable to establish connection to http://vip:8778/: Connection aborted. Retrying in 0.5s.1 retries left',
       ),
+      oslo('ERROR', 'nova', 'Unable to establish connection to http://127.0.0.1:9696/v2.0/networks'),
     ],
   },
   'service.no-log-in-kind': one(

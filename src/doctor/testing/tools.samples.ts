@@ -106,10 +106,13 @@ export const TOOLS: LogSamples = {
     syslog('IPaddr2(vip)', 'ERROR: Unable to find nic or netmask.'),
     syslog('IPaddr2(vip)', 'INFO: Adding inet address 10.0.0.5/24 to device eth0'),
   ),
-  'corosync.no-interface': one(
-    syslog('corosync', '[TOTEM ] The network interface is down.'),
-    syslog('corosync', '[TOTEM ] The network interface [10.0.0.1] is now up.'),
-  ),
+  'corosync.no-interface': {
+    bad: [
+      syslog('corosync', '[TOTEM ] The network interface is down.'),
+      syslog('corosync', '[TOTEM ] One of your ip addresses are now bound to localhost.'),
+    ],
+    good: [syslog('corosync', '[TOTEM ] The network interface [10.0.0.1] is now up.')],
+  },
   'corosync.no-key': one(
     syslog('corosync', '[MAIN  ] Could not open /etc/corosync/authkey: No such file or directory'),
     syslog('corosync', '[MAIN  ] Corosync Cluster Engine 3.1.7 starting up'),
@@ -161,10 +164,14 @@ export const TOOLS: LogSamples = {
     "2026-11-21 12:03:04.123 [error] <0.1.0> PLAIN login refused: user 'guest' can only connect via localhost",
     "2026-11-21 12:03:04.123 [info] <0.1.0> connection <0.1.0>: user 'guest' authenticated",
   ),
-  'rabbitmq.erlang-unfit': one(
-    printed('This RabbitMQ version cannot run on Erlang 21.0'),
-    printed('Erlang 25.3 [jit]'),
-  ),
+  'rabbitmq.erlang-unfit': {
+    bad: [
+      printed('This RabbitMQ version cannot run on Erlang 21.0'),
+      printed('{error,{erlang_version_too_old,"x"}}'),
+      printed('{plugin_built_with_incompatible_erlang,"x"}'),
+    ],
+    good: [printed('Erlang 25.3 [jit]')],
+  },
   'rabbitmq.no-home': one(printed('erlexec: HOME must be set'), printed('HOME=/var/lib/rabbitmq')),
   'rabbitmq.client-left': one(
     '2026-11-21 12:03:04.123 [warning] <0.1.0> closing AMQP connection <0.1.0>: client unexpectedly closed TCP connection',

@@ -1,0 +1,62 @@
+// Rarer reasons behind BOOT FAILED of RabbitMQ, and the reason as it is given when no signature knows it.
+import type { Signature } from '../signature.ts';
+
+const signatures: readonly Signature[] = [
+  {
+    id: 'rabbitmq.value-not-decrypted',
+    severity: 'critical',
+    layer: 'messaging',
+    title: 'RabbitMQ cannot decrypt a value of its configuration',
+    pattern: /Error while decrypting key '(?<key>[^']{1,80})'|Missing passphrase or missing passphrase read method/,
+    hints: ['Error while decrypting key', 'Missing passphrase or missing'],
+    says: 'RabbitMQ cannot decrypt its setting {key}',
+    symptom: 'This member stays down.',
+    meaning:
+      '`config_entry_decoder` has no passphrase, or another passphrase, cipher or hash than the value was encrypted with.',
+    now: [
+      'Compare `config_entry_decoder` in advanced.config with that of a member that runs',
+      'Or encrypt the value anew: `rabbitmqctl encode`',
+    ],
+    prevent: 'Deploy the passphrase together with the values.',
+    source: 'RabbitMQ: rabbit_prelaunch_errors.erl, rabbit_prelaunch_conf.erl',
+  },
+  {
+    id: 'rabbitmq.found-empty',
+    severity: 'critical',
+    layer: 'messaging',
+    title: 'A member of RabbitMQ that has run before finds its database empty',
+    pattern: /cluster_already_initialized_but_tables_empty|already been initialized, but database appears empty/,
+    hints: ['initialized_but_tables_empty', 'but database appears empty'],
+    says: 'RabbitMQ does not start with an empty database',
+    symptom: 'This member stays down.',
+    meaning:
+      'Its data is lost or was reset, and `prevent_startup_if_node_was_reset` keeps it from starting as a new, empty broker.',
+    now: [
+      'Is the disk of its data directory mounted? Do the other members have the data?',
+      'The reset was meant: remove node_initialized.marker from the data directory, start it, and see that it joins the others',
+    ],
+    prevent: 'Remove the marker whenever a member is reset on purpose.',
+    source: 'RabbitMQ: deps/rabbit/src/rabbit.erl',
+  },
+  {
+    id: 'rabbitmq.boot-failed',
+    severity: 'critical',
+    layer: 'messaging',
+    title: 'RabbitMQ does not start',
+    pattern:
+      /Error during startup: (?<why>\{.{1,200})|(?<other>Invalid Erlang distribution TCP port: \d+|Erlang distribution running with another node name.{0,160})/,
+    hints: ['Error during startup: {', 'Invalid Erlang distribution TCP port', 'running with another node name'],
+    general: 'kind',
+    says: 'RabbitMQ does not start: {why}{other}',
+    symptom: 'This member stays down.',
+    meaning: 'A step of its start failed. The reason names the step, and often the file or setting.',
+    now: [
+      '`journalctl -u rabbitmq-server -n 100 --no-pager`: the first error above BOOT FAILED',
+      'Undo the last change of rabbitmq.conf, rabbitmq-env.conf, the plugins or the packages, and start it again',
+    ],
+    prevent: 'Change one member first, and see it start.',
+    source: 'RabbitMQ: rabbit_prelaunch_errors.erl',
+  },
+];
+
+export default signatures;
