@@ -6,6 +6,7 @@ import type { Hit, Rule } from '../rule.ts';
 import { isMariadb, membersOf, provider } from '../views/galera.ts';
 
 const VARIABLES = 'MariaDB manual: Galera system variables';
+const LONGEST_NAME = 32;
 const LOOPBACK = /^(?:127\.\d+\.\d+\.\d+|localhost|::1)$/;
 
 const rules: readonly Rule[] = [
@@ -71,6 +72,19 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => members(estate, (host) => provider(host)
       .filter(({ key, text }) => /^pc\.ignore_(?:sb|quorum)$/.test(key) && /^(?:1|true|yes|on)$/i.test(text))
       .map((option) => hit(option.file, option, `${option.key} is on`))),
+  },
+  {
+    id: 'DB41', letter: 'C', effect: 'outage', source: 'Galera gcomm/src/gmcast_message.hpp: the name of the group has 32 bytes; https://github.com/mariadb-corporation/galera/issues/678',
+    title: 'The name of the cluster is too long',
+    explanation: 'The name does not fit into the greeting between members: the first one starts, and every other waits in vain to join.',
+    remediation: `Write a wsrep_cluster_name of at most ${LONGEST_NAME} bytes, the same on every member.`,
+    evaluate: (estate) => members(estate, (host) => {
+      const name = host.mycnf('wsrep_cluster_name');
+      // What a template makes of it is not known.
+      if (name === undefined || /[{$<%]/.test(name.option.value)) return [];
+      const { length } = new TextEncoder().encode(name.option.value);
+      return length > LONGEST_NAME ? [at(name, `wsrep_cluster_name has ${length} bytes`)] : [];
+    }),
   },
 ]; // prettier-ignore
 

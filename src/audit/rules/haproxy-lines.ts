@@ -2,6 +2,7 @@
 // Manual: https://docs.haproxy.org/3.0/configuration.html
 import type { HaproxyPlacedWord } from '../../formats/haproxy-cfg-read.ts';
 import { linesOf } from '../../formats/haproxy-cfg-read.ts';
+import type { Estate } from '../estate.ts';
 import { hit } from '../rule.ts';
 import type { Hit, Rule, RuleResult } from '../rule.ts';
 import { effective, has, modeOf, proxies, serverProxies, serversOf } from '../views/proxies.ts';
@@ -105,9 +106,54 @@ const rules: readonly Rule[] = [
       return [hit(file, extra, { message: `${extra.text} does not belong here`, ...(section.keyword === 'backend' ? {} : { write: `${section.keyword} ${section.name}\n  bind ${extra.text}` }) })];
     }),
   },
+  {
+    id: 'HA58', letter: 'M', effect: 'upkeep', source: 'HAProxy: "ignored for ... as it requires HTTP mode" (src/http_ext.c and the check of each proxy)',
+    title: 'A line for HTTP in a proxy of mode tcp',
+    explanation: 'HAProxy warns and ignores the line: no header is set, nothing is redirected or denied, and servers see the proxy as their client.',
+    remediation: 'Write `mode http` in frontend and backend if they carry HTTP that HAProxy can read; else remove the line.',
+    evaluate: ignoredLines,
+  },
 ]; // prettier-ignore
 
 export default rules;
+
+const HTTP_ONLY = /^(?:option (?:forwardfor|forwarded|originalto)|http-(?:request|response|after-response)|redirect|monitor-uri|stats (?:enable|uri))(?= |$)/; // prettier-ignore
+
+/** A line of defaults is in order as long as one proxy has a use for it. */
+function ignoredLines(estate: Estate): readonly Hit[] {
+  const all = proxies(estate, Object.keys(SIDES));
+  const http = new Set(all.filter((proxy) => !isTcp(proxy)));
+  const tcpBackends = new Set(serverProxies(estate).filter((proxy) => !http.has(proxy)).map(nameOnHost));
+  for (const proxy of all) if (mayUpgrade(proxy, tcpBackends)) http.add(proxy);
+  const told = new Set([...http].map(({ defaults }) => defaults));
+  return all.filter((proxy) => !http.has(proxy)).flatMap(({ file, section, defaults, whole, name }) => {
+    const inherited = whole && !told.has(defaults) ? (defaults?.lines ?? []) : [];
+    told.add(defaults);
+    return [...inherited, ...section.lines].flatMap((line) => {
+      const [what] = HTTP_ONLY.exec(line.words.slice(0, 2).map(({ text }) => text).join(' ')) ?? [];
+      return what === undefined || line.modifier !== undefined ? [] : [hit(file, line, `${what} does nothing: ${name} has mode tcp`)];
+    });
+  });
+} // prettier-ignore
+
+/** Without a line of its mode, only where no defaults elsewhere can give one. */
+function isTcp(proxy: Proxy): boolean {
+  const mode = effective(proxy, 'mode').at(-1)?.words[1]?.text;
+  return mode === undefined ? proxy.whole && (proxy.defaults?.arguments.length ?? 0) === 0 : mode === 'tcp';
+}
+
+function nameOnHost({ file, name }: Pick<Proxy, 'file' | 'name'>): string {
+  return `${file.host ?? ''}\0${name}`;
+}
+
+/** A frontend of mode tcp reads HTTP once it switches, or sends to a backend that does. */
+function mayUpgrade({ file, section }: Proxy, tcpBackends: ReadonlySet<string>): boolean {
+  return section.lines.some(({ words }) => {
+    const [keyword, name = '', action] = words.map(({ text }) => text);
+    if (keyword === 'tcp-request') return action === 'switch-mode';
+    return (keyword === 'default_backend' || keyword === 'use_backend') && !tcpBackends.has(nameOnHost({ file, name }));
+  });
+}
 
 /** What a section is to HAProxy: two of one side may not share a name. */
 const SIDES: Readonly<Record<string, readonly string[]>> = {

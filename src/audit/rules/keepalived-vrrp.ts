@@ -1,5 +1,6 @@
 // KA: the VRRP election. Who takes the address, how fast, and what makes two of them take it.
 // Manual: keepalived.conf(5); facts about its code are those of keepalived 2.x.
+import type { PlacedNode } from '../../formats/keepalived-conf-read.ts';
 import type { Estate } from '../estate.ts';
 import { lineOf } from '../estate.ts';
 import { hit } from '../rule.ts';
@@ -119,9 +120,41 @@ const rules: readonly Rule[] = [
       return extra === undefined ? undefined : hit(instance.file, extra, `address number ${MOST_VIPS + 1} of ${instance.name}`);
     }),
   },
+  {
+    id: 'KA47', letter: 'H', effect: 'outage', source: 'keepalived vrrp_data.c, vrrp_parser.c: "address family must match VRRP instance", "MUST be of the same family"',
+    title: 'IPv4 and IPv6 in one virtual router',
+    explanation: 'The first address decides the family of an instance, and keepalived drops what is of the other: such a floating address is on no host, such a peer gets no adverts.',
+    remediation: 'Write one instance for each family, or move floating addresses of the other family to virtual_ipaddress_excluded.',
+    evaluate: (estate) => vrrpInstances(estate).flatMap(({ file, node, name }) => {
+      const [first, ...others] = (node.block ?? []).flatMap(familiesOf);
+      return first === undefined ? [] : others.filter(({ family }) => family !== first.family).map(({ place, text, family }) =>
+        hit(file, place, `${text} is ${family}, but ${name} is ${first.family} by line ${first.place.line}`));
+    }),
+  },
 ]; // prettier-ignore
 
 export default rules;
+
+interface OfFamily {
+  readonly place: PlacedNode;
+  readonly text: string;
+  readonly family: 'IPv4' | 'IPv6';
+}
+
+/** What in a statement ties its instance to a family. */
+function familiesOf(statement: PlacedNode): readonly OfFamily[] {
+  const [key = '', value = ''] = statement.words;
+  if (key === 'native_ipv6') return [{ place: statement, text: key, family: 'IPv6' }];
+  if (/^(?:unicast_src|mcast_src|mcast_dst)_ip$/.test(key)) return addressFamily(statement, value);
+  if (key !== 'virtual_ipaddress' && key !== 'unicast_peer') return [];
+  return (statement.block ?? []).flatMap((entry) => addressFamily(entry, entry.words[0] ?? ''));
+}
+
+function addressFamily(place: PlacedNode, word: string): readonly OfFamily[] {
+  const text = bare(word);
+  if (/^\d{1,3}(?:\.\d{1,3}){3}$/.test(text)) return [{ place, text, family: 'IPv4' }];
+  return /^[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}$/i.test(text) ? [{ place, text, family: 'IPv6' }] : [];
+}
 
 function each(estate: Estate, check: (instance: VrrpInstance) => Hit | undefined): readonly Hit[] {
   return vrrpInstances(estate).flatMap((instance) => check(instance) ?? []);

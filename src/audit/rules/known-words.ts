@@ -6,7 +6,7 @@ import type { Rule } from '../rule.ts';
 import { mariadbName } from '../../formats/overrides.ts';
 import { SHELL_ONLY } from '../releases/mariadb.ts';
 import { databaseOptions } from '../views/database-options.ts';
-import { coreOptions } from '../views/rabbit-keys.ts';
+import { coreOptions, pluginWithoutDot } from '../views/rabbit-keys.ts';
 import { strangers } from '../views/strangers.ts';
 
 const rules: readonly Rule[] = [
@@ -40,7 +40,9 @@ const rules: readonly Rule[] = [
     explanation: 'The broker refuses its configuration: it does not start after the next restart.',
     remediation: 'Look the setting up in the documentation of this release. Names of the old rabbitmq.config are others.',
     evaluate: (estate) => coreOptions(estate).flatMap(({ file, option, entry, meant }) => {
-      if (entry === undefined) return meant !== undefined ? [] : [hit(file, option, `no release has ${option.key}`)];
+      const plugin = pluginWithoutDot(option.key);
+      const advice = plugin === undefined ? '' : `; settings of this plug-in begin with "${plugin}."`;
+      if (entry === undefined) return meant !== undefined ? [] : [hit(file, option, `no release has ${option.key}${advice}`)];
       const { since, gone } = entry;
       if (since !== undefined && estate.below('rabbitmq', since) === true) return [hit(file, option, `${option.key} came with RabbitMQ ${since}`)];
       return gone !== undefined && estate.below('rabbitmq', gone) === false ? [hit(file, option, `${option.key} is gone since RabbitMQ ${gone}`)] : [];

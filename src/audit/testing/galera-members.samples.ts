@@ -37,6 +37,13 @@ export const GALERA_MEMBERS: Samples = {
     bad: two('wsrep_cluster_name = cloud', '«wsrep_cluster_name = Cloud'),
     good: two('wsrep_cluster_name = cloud', 'wsrep-cluster-name="cloud"'),
   },
+  DB41: {
+    bad: two(`«wsrep_cluster_name = ${'a'.repeat(33)}`, `«wsrep_cluster_name = ${'ü'.repeat(17)}`),
+    good: two(
+      `wsrep_cluster_name = "${'a'.repeat(32)}"`,
+      'wsrep_cluster_name = "{{ name_of_the_cluster_of_this_region }}"',
+    ),
+  },
   DB21: {
     bad: two('wsrep_node_address = 10.0.0.1', '«wsrep_node_address = 10.0.0.1'),
     good: two('wsrep_node_address = 10.0.0.1', 'wsrep_node_address = 10.0.0.2'),

@@ -15,6 +15,18 @@ export const HAPROXY_LINES: Samples = {
       { ...cfg(HEAD), 'etc/haproxy/services.d/nova.cfg': 'listen nova\n bind 10.0.0.9:8774\n' },
     ],
   },
+  HA58: {
+    bad: cfg(
+      'defaults\n «option forwardfor\nfrontend a\n «http-request deny\n default_backend b\nbackend b\n «redirect scheme https\n',
+    ),
+    good: [
+      cfg(`${HEAD} option forwardfor\nlisten web\nlisten db\n mode tcp\n no option forwardfor\n`),
+      cfg('defaults\n mode tcp\nfrontend a\n option forwardfor\n default_backend b\nbackend b\n mode http\n'),
+      cfg('defaults\n mode tcp\nfrontend a\n tcp-request content switch-mode http if HTTP\n http-request deny\n'),
+      // Its defaults stand in another file.
+      cfg('listen a\n option forwardfor\n'),
+    ],
+  },
   HA57: {
     bad: { 'etc/haproxy/haproxy.cfg': 'global\n stats socket /run/h level admin «tune.ssl.default-dh-param 2048\n' },
     good: {

@@ -16,6 +16,16 @@ const waiting = (priority: number, weight = ''): string =>
   one(`${HEAD} state BACKUP\n nopreempt\n priority ${priority}\n${VIP}\n track_script {\n  ask${weight}\n }`);
 
 export const KEEPALIVED_STATEMENTS: Samples = {
+  KA47: {
+    bad: two(
+      `${HEAD} virtual_ipaddress {\n  10.0.0.9/24\n  «fd00::9/64\n }\n «unicast_src_ip fd00::1`,
+      `${HEAD} native_ipv6\n unicast_peer {\n  «10.0.0.2\n }`,
+    ),
+    good: two(
+      `${HEAD}${VIP}\n virtual_ipaddress_excluded {\n  fd00::9/64\n }`,
+      `${HEAD} native_ipv6\n unicast_peer {\n  fd00::2\n }\n virtual_ipaddress {\n  fd00::9/64\n }`,
+    ),
+  },
   KA22: {
     bad: check(' «script "/usr/bin/true"\n interval 2'),
     good: [check(' script "/usr/local/bin/true-or-false"'), check(' script "/usr/local/bin/check"')],

@@ -23,7 +23,9 @@ export const KNOWN_WORDS: Samples = {
     ),
   },
   MQ33: {
-    bad: rabbitmq('«tcp_listeners.default = 5672\n«vm_memory_high_watermark = 0.4\nheartbeat = 60\n'),
+    bad: rabbitmq(
+      '«tcp_listeners.default = 5672\n«vm_memory_high_watermark = 0.4\nheartbeat = 60\n«management_db_cache_multiplier = 5\n«prometheus_tcp.port = 15692\nmanagement_agent.disable_metrics_collector = true\n',
+    ),
     good: rabbitmq(
       'listeners.tcp.default = 5672\nvm_memory_high_watermark.relative = 0.4\nmanagement.tcp.port = 15672\nloopback_users.guest = false\n',
     ),

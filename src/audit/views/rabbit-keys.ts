@@ -18,6 +18,14 @@ export interface RabbitOption {
 const UNLISTED =
   /^(?:auth_(?!backends|mechanisms)|mqtt|stomp|web_|management|prometheus|trust_store|shovel|federation|stream|amqp|cluster_formation\.(?:consul|etcd|k8s|aws)|tracing|osiris|delayed)|ssl_options|definitions\.tls|\.formatter\.|color_esc_seqs/;
 
+/** The settings of these plug-ins have a dot behind the name, never an underscore. */
+const DOT_MISSING = /^(management(?!_agent\.)|prometheus|(?:web_)?(?:mqtt|stomp)|trust_store|shovel|federation)_/;
+
+/** The plug-in whose name a key begins with, when the dot behind it is missing. */
+export function pluginWithoutDot(key: string): string | undefined {
+  return DOT_MISSING.exec(key)?.[1];
+}
+
 export function coreOptions(estate: Estate): readonly RabbitOption[] {
   return estate.view(allOptions);
 }
@@ -29,7 +37,7 @@ function allOptions(estate: Estate): readonly RabbitOption[] {
   const near = nearestAmong(RABBITMQ.words());
   return estate.of('rabbitmq').flatMap((file) =>
     file.document.options
-      .filter(({ key }) => !UNLISTED.test(key))
+      .filter(({ key }) => !UNLISTED.test(key) || DOT_MISSING.test(key))
       .map((option) => {
         const word = RABBITMQ.entries(option.key).length > 0 ? option.key : patterns.find(({ pattern }) => pattern.test(option.key))?.word; // prettier-ignore
         const entry = word === undefined ? undefined : RABBITMQ.find('*', word);

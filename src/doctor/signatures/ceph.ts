@@ -104,7 +104,7 @@ const signatures: readonly Signature[] = [
     layer: 'network',
     title: 'The network between OSDs is slow or loses packets',
     pattern:
-      /Slow OSD heartbeats on (?<side>back|front)|OSD_SLOW_PING_TIME|heartbeat_check: no reply from (?:\S+ )?(?<peer>osd\.\d+)/,
+      /Slow OSD heartbeats on (?<side>back|front)|OSD_SLOW_PING_TIME|heartbeat_check: no reply from (?:\S+ )?(?<peer>osd\.\d+)\b(?! ever on )/,
     hints: ['Slow OSD heartbeats', 'OSD_SLOW_PING_TIME', 'heartbeat_check: no reply'],
     programs: CEPH,
     says: 'OSDs hear each other late or not at all {side} {peer}',
@@ -117,6 +117,26 @@ const signatures: readonly Signature[] = [
     prevent: 'The same MTU on hosts and switches; a network of its own for replication.',
     source: HEALTH,
     atLeast: 3,
+  },
+  {
+    id: 'ceph.peer-never-heard',
+    severity: 'warning',
+    layer: 'network',
+    title: 'An OSD has never had an answer from another',
+    pattern: /no reply from (?:\S+ )?(?<peer>osd\.\d+) ever on either front or back/,
+    hints: [' ever on either front or back'],
+    programs: CEPH,
+    says: '{peer} has never answered a heartbeat',
+    symptom: 'OSDs are marked down though they run; disks of instances stall.',
+    meaning:
+      'The way is closed on the public or the cluster network: a firewall, a link that is down, a missing route or another MTU. For a moment only: the other OSD has just stopped.',
+    now: [
+      '`nc -zv ADDRESS PORT` with those of the line; `nft list ruleset` or `firewall-cmd --list-all` on that host',
+      'Open TCP 6800 to 7568 on both networks (`ms_bind_port_max`; 7300 in older releases)',
+      '`ping -M do -s 8972 HOST` over both networks (MTU 9000)',
+    ],
+    prevent: 'The same firewall rules and MTU on all storage hosts; try both networks before a host gets OSDs.',
+    source: 'Ceph: src/osd/OSD.cc (heartbeat_check); https://github.com/ceph/ceph-ansible/issues/2192',
   },
   {
     id: 'ceph.wrongly-down',

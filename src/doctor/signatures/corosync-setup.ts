@@ -48,6 +48,48 @@ const signatures: readonly Signature[] = [
     atLeast: 2,
   },
   {
+    id: 'corosync.key-too-short',
+    severity: 'critical',
+    layer: 'cluster',
+    title: 'The key of Corosync is too short',
+    pattern: /Could only read (?<bits>\d+) bits of minimum (?<least>\d+) bits from /,
+    hints: [' bits of minimum '],
+    programs: COROSYNC,
+    says: 'the key has {bits} bits, Corosync wants {least}',
+    symptom: 'Corosync does not start on this host.',
+    meaning:
+      'The key was made for an older Corosync, which took a shorter one, or the file was cut when it was copied.',
+    now: [
+      '`wc -c /etc/corosync/authkey` on all members; longer on the others: copy it again',
+      'Short on all: make a new one with `corosync-keygen` on this host and copy it to all members (root, 0400)',
+      'Members with different keys do not hear each other: stop the cluster on all for the change',
+    ],
+    prevent: 'Renew the key before a member with a newer Corosync joins.',
+    source: CONFIG,
+  },
+  {
+    id: 'corosync.cannot-decrypt',
+    severity: 'warning',
+    layer: 'cluster',
+    title: 'Corosync gets packets that it cannot decrypt',
+    pattern:
+      /crypto: (?:(?:Received i|I)ncorrect packet size|Packet is too short)|Unable to decrypt packet from (?:unknown host|(?<peer>\S+))/,
+    hints: ['ncorrect packet size', 'crypto: Packet is too short', 'Unable to decrypt packet from'],
+    programs: COROSYNC,
+    says: 'packets cannot be decrypted {peer}',
+    symptom: 'If the sender is a member, it stays out of the cluster.',
+    meaning:
+      'A host sends without encryption, or with another cipher or key: a member with another corosync.conf, one that was removed, or a stranger on this port.',
+    now: [
+      '`tcpdump -ni any udp port 5405` shows the senders',
+      '`grep -e crypto_ -e secauth /etc/corosync/corosync.conf; sha256sum /etc/corosync/authkey` on each',
+      'A member: give it both files of the others and restart Corosync there. No member: stop Corosync there',
+    ],
+    prevent: 'One source for both files; a firewall that admits only members to this port.',
+    source: 'kronosnet: libknet/crypto_nss.c, libknet/threads_rx.c; https://github.com/corosync/corosync/issues/666',
+    atLeast: 3,
+  },
+  {
     id: 'corosync.config-refused',
     severity: 'critical',
     layer: 'cluster',

@@ -130,10 +130,11 @@ const signatures: readonly Signature[] = [
       '`ip -br addr | grep VIP` on the control hosts: who holds it',
       '`echo "show stat" | socat - /run/haproxy/admin.sock | cut -d, -f1,2,18 | grep -i -e galera -e maria -e mysql`',
       '`systemctl status mariadb` on the members',
+      'Refused (111) though it runs: `ss -ltn sport = :3306` there; with 127.0.0.1 only, change `bind-address`',
     ],
     prevent: "VIP follows HAProxy's health; more than one member in the backend.",
     source: FILTERS,
-    audit: ['KA08', 'HA02'],
+    audit: ['KA08', 'HA02', 'DB19'],
     hastack: 'hastack status',
   },
   {

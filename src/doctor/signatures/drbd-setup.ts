@@ -41,6 +41,25 @@ const signatures: readonly Signature[] = [
     source: 'drbd-utils: user/v9/drbdadm_parser.c, user/v84/drbdadm_parser.c',
   },
   {
+    id: 'drbd.keyword-of-9',
+    severity: 'warning',
+    layer: 'storage',
+    title: 'drbdadm refuses a keyword of DRBD 9',
+    pattern:
+      /\bbut got '(?<word>quorum(?:-minimum-redundancy)?|on-no-quorum|on-suspended-primary-outdated|auto-promote(?:-timeout)?|peer-ack-(?:window|delay)|twopc-(?:retry-)?timeout|max-io-depth|node-id|connection-mesh)'/,
+    hints: ["but got '"],
+    says: '`{word}` is refused: only DRBD 9 has it',
+    symptom: 'No resource can be brought up or changed on this host.',
+    meaning:
+      'With the kernel module 8.4 loaded, tools of release 9 too read the file as 8.4 does. With module 9, the word stands in the wrong section or a semicolon is missing before it.',
+    now: [
+      '`cat /proc/drbd` shows the release of the loaded module',
+      '8.4: install the module of DRBD 9 and load it while no resource is up, or remove the keyword',
+    ],
+    prevent: 'Look at `modinfo -F version drbd` after each update of the kernel.',
+    source: 'drbd-utils: user/v84/config_flags.c, user/v9/config_flags.c; https://github.com/LINBIT/drbd/issues/117',
+  },
+  {
     id: 'drbd.address-not-here',
     severity: 'critical',
     layer: 'storage',

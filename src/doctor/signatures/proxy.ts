@@ -19,6 +19,7 @@ const signatures: readonly Signature[] = [
       '`echo "show servers state" | socat - /run/haproxy/admin.sock`',
       'The check by hand: `curl -v http://SERVER:PORT/PATH`',
       'Connection refused: it does not run there, or a firewall rejects; timeout: host gone, or a firewall drops; Layer7: the service answers an error',
+      'Layer6: TLS fails. The port speaks none, the certificate does not fit `ca-file` or `verifyhost`, or the server wants a name: `sni` is not for checks, `check-sni NAME` is. Try `openssl s_client -connect SERVER:PORT -servername NAME`',
     ],
     prevent: 'Checks that see a frozen service (HTTP, not TCP) with a deadline.',
     source: SERVER,

@@ -3,6 +3,7 @@ import type { Signature } from '../signature.ts';
 
 const SYSTEMD = /^systemd(?:-\w+)?$/;
 const UNIT = String.raw`[\w@.:\\-]+\.(?:service|socket|mount|timer)`;
+const NOT_LISTENING = String.raw`:? [Ff]ailed to (?:listen on sockets|create listening socket(?: \([^)]{1,200}\))?)`;
 
 const signatures: readonly Signature[] = [
   {
@@ -24,6 +25,43 @@ const signatures: readonly Signature[] = [
     ],
     prevent: 'An alert on units that restart, not only on those that failed.',
     source: 'systemd: src/core/service.c; systemd.service(5): Restart=',
+  },
+  {
+    id: 'host.socket-address-missing',
+    severity: 'warning',
+    layer: 'service',
+    title: 'A socket unit wants an address that the host does not have',
+    pattern: new RegExp(String.raw`^(?<unit>${UNIT})${NOT_LISTENING}: Cannot assign requested address`),
+    hints: ['Cannot assign requested address'],
+    programs: /^systemd$|sd-listen/,
+    says: '{unit} cannot listen: its address is not on this host',
+    symptom: 'The service does not answer at this address until the socket is started again.',
+    meaning:
+      'At boot sockets are opened before the network has its addresses. Later: the address is a VIP that is elsewhere, or is wrong.',
+    now: [
+      'Compare ListenStream in `systemctl cat UNIT` with `ip -br addr`',
+      'The address is there by now: `systemctl restart UNIT`',
+    ],
+    prevent: '`FreeBind=true` in `[Socket]`, by `systemctl edit UNIT`.',
+    source: 'systemd.socket(5): FreeBind=; https://github.com/systemd/systemd/issues/19198',
+  },
+  {
+    id: 'host.socket-address-taken',
+    severity: 'warning',
+    layer: 'service',
+    title: 'The address of a socket unit is taken',
+    pattern: new RegExp(String.raw`^(?<unit>${UNIT})${NOT_LISTENING}: Address already in use`),
+    hints: ['Address already in use'],
+    programs: /^systemd$|sd-listen/,
+    says: '{unit} cannot listen: its address is in use',
+    symptom: 'The service is not started by its socket; another program may answer there.',
+    meaning: 'Another program listens there, or the service itself was started by hand and opened the port.',
+    now: [
+      '`systemctl cat UNIT` shows the address, `ss -lpn` who has it',
+      'Stop that one or give it another port, then `systemctl restart UNIT`',
+    ],
+    prevent: 'Let the socket unit or the service open the port, not both.',
+    source: 'bind(2): EADDRINUSE; https://github.com/systemd/systemd/issues/11348',
   },
   {
     id: 'host.unit-hung',

@@ -6,6 +6,9 @@ const kernel = syslog('kernel');
 const modprobe = syslog('modprobe[7]');
 const keepalived = syslog('Keepalived_vrrp[7]');
 const corosync = (message: string) => syslog('corosync[7]')(` [TOTEM ] ${message}`);
+const knet = (message: string) => syslog('corosync[7]')(` [KNET  ] ${message}`);
+const systemd = syslog('systemd[1]');
+const drbdadm = syslog('drbd[7]');
 const rabbit = (message: string) => `2026-11-21 12:03:04.123456+00:00 [error] <0.1.0> ${message}`;
 const oslo = (message: string) => `2026-11-21 12:03:04.123 9 ERROR nova.compute.manager [-] ${message}`;
 const monitor = (message: string) => `2026-11-21T12:03:04.123+0000 7f51b37fe700  0 ${message}`;
@@ -39,6 +42,43 @@ export const DROPPED: LogSamples = {
       syslog('systemd[1]')("Failed to insert module 'ip_tables': Operation not permitted"),
       modprobe("ERROR: could not insert 'it87': No such device"),
     ],
+  },
+  'corosync.key-too-short': {
+    bad: [
+      syslog('corosync[7]')(' [MAIN  ] Could only read 1024 bits of minimum 2048 bits from /etc/corosync/authkey.'),
+    ],
+    good: [syslog('corosync[7]')(' [MAIN  ] Could not open /etc/corosync/authkey: No such file or directory')],
+  },
+  'corosync.cannot-decrypt': {
+    bad: [
+      knet('nsscrypto: Incorrect packet size.'),
+      knet('opensslcrypto: Packet is too short'),
+      knet('nsscrypto: Received incorrect packet size: 20 for hash size: 32'),
+      knet('rx: Unable to decrypt packet from 10.0.0.4:5405 (size 28)!'),
+    ],
+    good: [knet('rx: Packet is too short: 3')],
+  },
+  'ceph.peer-never-heard': {
+    bad: [monitor('osd.3 88 heartbeat_check: no reply from 10.0.0.13:6804 osd.11 ever on either front or back')],
+    good: [monitor('osd.3 88 heartbeat_check: no reply from 10.0.0.13:6804 osd.11 since back 2026-11-21T12:02:44')],
+  },
+  'drbd.keyword-of-9': {
+    bad: [drbdadm("\tbut got 'quorum'"), drbdadm("\tbut got 'auto-promote'")],
+    good: [drbdadm("\tbut got 'protocl'")],
+  },
+  'host.socket-address-missing': {
+    bad: [
+      systemd('libvirtd-tls.socket: Failed to listen on sockets: Cannot assign requested address'),
+      systemd('ssh.socket: Failed to create listening socket (10.0.0.1:22): Cannot assign requested address'),
+    ],
+    good: [systemd('ssh.socket: Failed to listen on sockets: Address already in use')],
+  },
+  'host.socket-address-taken': {
+    bad: [
+      systemd('rpcbind.socket: Failed to create listening socket ([::]:111): Address already in use'),
+      systemd('sshd.socket failed to listen on sockets: Address already in use'),
+    ],
+    good: [systemd('ssh.socket: Failed to listen on sockets: Cannot assign requested address')],
   },
   'keepalived.weight-dropped': {
     bad: [

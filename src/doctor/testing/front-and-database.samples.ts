@@ -65,6 +65,7 @@ export const FRONT_AND_DATABASE: LogSamples = {
   'keepalived.address-count': {
     bad: [
       keepalived('(VI_1) expected 2 VIPs but received 1'),
+      keepalived('(VI_1) received an unexpected ip number count 3, expected 2!'),
       keepalived('(VI_1): received an invalid ip number count 1, expected 2!'),
     ],
     good: [keepalived('(VI_1) setting VIPs.')],
