@@ -79,13 +79,11 @@ describe('every alert', () => {
     '$names: told by mail, and taken back',
     async ({ round }) => {
       await watched.fire(round);
-      if (!round.some(({ alerts }) => alerts.includes('DatabaseRefuses'))) return watched.silence(8);
-      await cluster.recover();
-      // Two of the three Alertmanagers were off: of the alerts about their hosts not every end is told.
-      await watched.silence(8, 'DatabaseRefuses');
+      if (round.some(({ alerts }) => alerts.includes('DatabaseRefuses'))) await cluster.recover();
       const ask = prometheusAt(cluster.address('ctl1', 'data'), on);
       const firing = async () => ask(`ALERTS{alertname!="${HEARTBEAT}"}`);
-      return until('nothing is raised', 480, async () => (await firing()).length === 0);
+      await until('nothing is raised', 480, async () => (await firing()).length === 0);
+      await watched.silence(8);
     },
     25 * MINUTES,
   );

@@ -98,7 +98,10 @@ const firstOf = (alerts: string): string =>
 /** A mail that raises something also has what ended in the last quarter of an hour. */
 const SUBJECT = `{{ if .Alerts.Firing }}${firstOf('.Alerts.Firing')}{{ else }}over: ${firstOf('.Alerts')}{{ end }}`;
 
-const TEXT = `{{ range .Alerts.Firing }}{{ .Annotations.summary }}
+/** One that ends all alerts of a name may not list each: Alertmanagers share what was told, not what they saw end. */
+const TEXT = `{{ if not .Alerts.Firing }}Nothing of this kind is raised any more.
+
+{{ end }}{{ range .Alerts.Firing }}{{ .Annotations.summary }}
   since          {{ .StartsAt.UTC.Format "2006-01-02 15:04:05 MST" }}
   users notice   {{ .Annotations.users }}
   what to do     {{ .Annotations.remedy }}

@@ -111,6 +111,9 @@ function resources(ctx: HostContext): readonly Resource[] {
     ...prometheusDaemon(ctx, ALERTMANAGER, [
       `--web.listen-address=${authority(own, ALERTMANAGER_PORT)}`,
       `--cluster.listen-address=${authority(own, MESH_PORT)}`,
+      // The second and the third wait so long for the one before, then tell what they saw before they waited: after the usual
+      // 15 s that was often over.
+      '--cluster.peer-timeout=5s',
       ...peers.map((peer) => `--cluster.peer=${peer}`),
     ]),
   ];

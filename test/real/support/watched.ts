@@ -42,11 +42,10 @@ export class Watched {
       say(`also: ${[...new Set(others.map(({ annotations }) => annotations['summary']))].join('; ')}`);
   }
 
-  /** Until the end of every alert was told, or of those with this name. */
-  async silence(minutes: number, name = ''): Promise<void> {
-    const raised = (): readonly string[] => this.#raised().filter((labels) => labels.includes(name));
-    await until('all is over', minutes * 60, async () => raised().length === 0).catch((cause: unknown) => {
-      throw new Error(`nobody was told that these are over: ${raised().join('; ')}`, { cause });
+  /** Until the last message about each kind of alert says that none is raised. */
+  async silence(minutes: number): Promise<void> {
+    await until('all is over', minutes * 60, async () => this.#raised().length === 0).catch((cause: unknown) => {
+      throw new Error(`nobody was told that these are over: ${this.#raised().join('; ')}`, { cause });
     });
   }
 
@@ -57,11 +56,13 @@ export class Watched {
     );
   }
 
-  /** By what came last of each. */
+  /** A message has all alerts of its name that are raised. */
   #raised(): readonly string[] {
     const heard = this.receivers.heard().filter(({ labels }) => labels['alertname'] !== HEARTBEAT);
-    const last = new Map(heard.map(({ labels, status }) => [JSON.stringify(labels), status]));
-    return [...last].flatMap(([labels, status]) => (status === 'firing' ? [labels] : []));
+    const last = new Map(heard.map(({ labels, at }) => [labels['alertname'], at]));
+    return heard
+      .filter(({ labels, at, status }) => status === 'firing' && at === last.get(labels['alertname']))
+      .map(({ labels }) => JSON.stringify(labels));
   }
 
   /** When its mail came. */

@@ -63,7 +63,9 @@ receivers:
           Subject: "[campus] {{ if .Alerts.Firing }}{{ (index .Alerts.Firing 0).Annotations.summary }}{{ if gt (len .Alerts.Firing) 1 }}, and more{{ end }}{{ else }}over: {{ (index .Alerts 0).Annotations.summary }}{{ if gt (len .Alerts) 1 }}, and more{{ end }}{{ end }}"
         html: ""
         text: |-
-          {{ range .Alerts.Firing }}{{ .Annotations.summary }}
+          {{ if not .Alerts.Firing }}Nothing of this kind is raised any more.
+
+          {{ end }}{{ range .Alerts.Firing }}{{ .Annotations.summary }}
             since          {{ .StartsAt.UTC.Format "2006-01-02 15:04:05 MST" }}
             users notice   {{ .Annotations.users }}
             what to do     {{ .Annotations.remedy }}
