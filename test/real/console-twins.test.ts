@@ -174,9 +174,10 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
     await hands.until(says(SAFE), 300);
     const began = performance.now();
     const seconds = (): string => `${((performance.now() - began) / 1000).toFixed(1)} s after the power cut`;
+    const seen = hands.until(says('Away: ctl2.')).then(() => say(`the page says so ${seconds()}`));
     await power(twins.lab, 'ctl2', 'off');
-    await hands.until(says('Away: ctl2.'));
-    say(`the page says so ${seconds()}`);
+    say(`the last process of the twin is gone ${seconds()}`);
+    await seen;
     await hands.until(says('hastack host power on ctl2'), 180);
     say(`it shows the alert ${seconds()}`);
     await hands.until(says('ctl1 and ctl3 must not fail'));
