@@ -199,7 +199,8 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
       await hands.until(says('monitoring does not answer on any server'));
       await picture('no-prometheus');
       await hands.go('servers');
-      await hands.press('ctl1');
+      // The 30 days of ctl1 were read before, and are kept for some minutes.
+      await hands.press('ctl3');
       await hands.until(says('Prometheus does not answer'));
       expect(await listInstances(twins.admin)).toEqual([]);
     } finally {
