@@ -1,4 +1,4 @@
-// Monitoring of two servers with mirrored disks: the one that waits raises nothing, a disk that is not written to does.
+// Monitoring of two servers with mirrored disks: the one that waits raises nothing that stays, a disk that is not written to does.
 // Needs root, the lab's packages and python3-aiosmtpd.
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';

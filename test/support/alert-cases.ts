@@ -27,6 +27,14 @@ export const GOOD_DAY: Measured = Object.fromEntries([
     '0x240',
   ]),
   ...['ctl1', 'ctl2'].flatMap((host) => [
+    [
+      `haproxy_server_status{host="ctl1",proxy="mariadb",server="${host}",state="UP"}`,
+      `${Number(host === 'ctl1')}x240`,
+    ],
+    [
+      `haproxy_server_status{host="ctl1",proxy="mariadb",server="${host}",state="DOWN"}`,
+      `${Number(host !== 'ctl1')}x240`,
+    ],
     [`node_drbd_node_role_is_primary{host="${host}",node="local"}`, `${Number(host === 'ctl1')}x240`],
     ...['local', 'remote'].map((node) => [
       `node_drbd_disk_state_is_up_to_date{host="${host}",node="${node}"}`,

@@ -8,6 +8,7 @@ import { fakeIdentity } from './fake-identity.ts';
 import { cloudCluster } from './sample-cluster.ts';
 
 const CONTROLLERS = { hosts: ['ctl1', 'ctl2', 'ctl3'] };
+const PAIR = { hosts: ['ctl1', 'ctl2'] };
 
 export function monitoredCluster(): Cluster {
   const sample = cloudCluster();
@@ -29,7 +30,7 @@ export function monitoredCluster(): Cluster {
 
 /** No spec gives Galera and a mirror at once, but every alert is about one of them. */
 function withMirror(cluster: Cluster): Cluster {
-  return { ...cluster, services: { ...cluster.services, drbd: { hosts: ['ctl1', 'ctl2'] } } };
+  return { ...cluster, services: { ...cluster.services, drbd: PAIR, mariadb: PAIR } };
 }
 
 export function monitoredContext(cluster = withMirror(monitoredCluster())): ClusterContext {

@@ -8,9 +8,16 @@ const SERVERS = 'server!~".*-unchecked"';
 export const SERVES = `max by (proxy, server) (haproxy_server_status{state="UP", ${SERVERS}})`;
 const REQUESTS = 'haproxy_backend_http_responses_total';
 
-export const balancers: Alerts = (ctx) => [...addresses(ctx), ...REQUESTED];
+export const balancers: Alerts = (ctx) => [...addresses(ctx), ...servers(onMirrorIn(ctx)), ...REQUESTED];
 
-const REQUESTED: readonly Alert[] = [
+/** Proxies whose service runs only where the mirror of two servers is: on the other one it is out by design. As a pattern. */
+function onMirrorIn(ctx: ClusterContext): string {
+  const units = ctx.contributions('mirrored').map(({ unit }) => unit);
+  const names = ctx.contributions('endpoint').map(({ name }) => name);
+  return names.filter((name) => units.includes(name) || units.includes(`${name}-api`)).join('|');
+}
+
+const servers = (onMirror: string): readonly Alert[] => [
   {
     name: 'BalancerStopped',
     severity: 'critical',
@@ -25,7 +32,7 @@ const REQUESTED: readonly Alert[] = [
     name: 'ServerOut',
     severity: 'warning',
     // Of one that was taken out on purpose the state is another.
-    expr: `label_replace(min by (proxy, server) (haproxy_server_status{state="DOWN", ${SERVERS}}) == 1, "host", "$1", "server", "(.*)")`,
+    expr: `label_replace(min by (proxy, server) (haproxy_server_status{state="DOWN", proxy!~"${onMirror}", ${SERVERS}}) == 1, "host", "$1", "server", "(.*)")`,
     lasts: '1m',
     summary: '{{ $labels.proxy }} on {{ $labels.server }} gets no requests: it does not answer',
     users: 'Nothing: the others answer.',
@@ -35,13 +42,16 @@ const REQUESTED: readonly Alert[] = [
   {
     name: 'LastServer',
     severity: 'critical',
-    expr: `sum by (proxy) (${SERVES}) == 1 and count by (proxy) (${SERVES}) > 1`,
+    expr: `sum by (proxy) (${SERVES}) == 1 and count by (proxy) (${SERVES}) > 1 unless on (proxy) haproxy_server_status{proxy=~"${onMirror}"}`,
     lasts: '30s',
     summary: '{{ $labels.proxy }} has one server left',
     users: 'Nothing yet. The next failure takes it down.',
     remedy: 'hastack status shows the others, hastack recover brings them back.',
     firedBy: 'lab shell ctl2 -- systemctl stop keystone, and on ctl3',
   },
+];
+
+const REQUESTED: readonly Alert[] = [
   {
     name: 'NobodyServes',
     severity: 'critical',

@@ -96,7 +96,7 @@ groups:
           remedy: hastack recover starts it again.
           fired_by: lab shell ctl3 -- systemctl stop haproxy
       - alert: ServerOut
-        expr: label_replace(min by (proxy, server) (haproxy_server_status{state="DOWN", server!~".*-unchecked"}) == 1, "host", "$1", "server", "(.*)")
+        expr: label_replace(min by (proxy, server) (haproxy_server_status{state="DOWN", proxy!~"", server!~".*-unchecked"}) == 1, "host", "$1", "server", "(.*)")
         for: 1m
         labels:
           severity: warning
@@ -106,7 +106,7 @@ groups:
           remedy: hastack recover restarts what hangs, and hastack doctor says why.
           fired_by: lab shell ctl3 -- systemctl stop keystone
       - alert: LastServer
-        expr: sum by (proxy) (max by (proxy, server) (haproxy_server_status{state="UP", server!~".*-unchecked"})) == 1 and count by (proxy) (max by (proxy, server) (haproxy_server_status{state="UP", server!~".*-unchecked"})) > 1
+        expr: sum by (proxy) (max by (proxy, server) (haproxy_server_status{state="UP", server!~".*-unchecked"})) == 1 and count by (proxy) (max by (proxy, server) (haproxy_server_status{state="UP", server!~".*-unchecked"})) > 1 unless on (proxy) haproxy_server_status{proxy=~""}
         for: 30s
         labels:
           severity: critical
