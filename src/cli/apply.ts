@@ -1,5 +1,4 @@
 // hastack apply: makes the hosts as the spec says. May be stopped or killed at any time and run again.
-import { assertStillHolds, parsePlan } from '../engine/plan-file.ts';
 import type { ApplyOptions } from '../phases/apply.ts';
 import { exitCodeOf } from '../model/error.ts';
 import { asTyped } from './as-typed.ts';
@@ -86,6 +85,7 @@ async function samePlan(
   call: Call<ApplyFlags>,
   { file, cluster }: { readonly file: string; readonly cluster: string },
 ): Promise<NonNullable<ApplyOptions['check']>> {
+  const { assertStillHolds, parsePlan } = await import('../engine/plan-file.ts');
   const stored = parsePlan(await call.world.files.read(file), file);
   return (planned) => assertStillHolds(stored, planned, cluster);
 }
