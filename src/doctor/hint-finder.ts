@@ -10,7 +10,8 @@ const CODES = 65_536;
 /** A cell that is not made yet holds the complement of its own offset plus this. */
 const UNMADE = 2 ** 30;
 
-type Starts = [number, number, number];
+/** For any usual block, so that one walker serves them all. */
+const ROOM = 2 ** 20;
 
 /** The beginning that some texts share. */
 interface State {
@@ -33,7 +34,7 @@ export class HintFinder {
   readonly #longest: number;
   readonly #sorted: readonly { readonly text: string; readonly number: number }[];
   readonly #states: State[] = [];
-  #bytes = Buffer.alloc(0);
+  #walker: ReturnType<typeof walker> | undefined;
 
   /** Texts of ASCII characters without newlines. */
   constructor(texts: readonly string[]) {
@@ -66,28 +67,19 @@ export class HintFinder {
    * once; they overlap by the longest text.
    */
   #ends(block: string): Int32Array {
-    const [next, column] = [this.#next, this.#column];
+    if (this.#walker === undefined || this.#walker.bytes.length < block.length)
+      this.#walker = walker({ next: this.#next, column: this.#column }, Math.max(2 * block.length, ROOM));
+    const { bytes, starts, cells, walk } = this.#walker;
     // Bytes are read three times as fast as characters. One beyond Latin-1 may pass for another: a line too many.
-    if (this.#bytes.length < block.length) this.#bytes = Buffer.alloc(2 * block.length);
-    const bytes = this.#bytes;
     bytes.write(block, 'latin1');
     const quarter = Math.ceil(block.length / 4);
     const steps = Math.min(block.length, quarter + this.#longest);
-    const [second, third, fourth] = [1, 2, 3].map((part) => Math.min(part * quarter, block.length - steps)) as Starts;
+    starts.set([0, 1, 2, 3].map((part) => Math.min(part * quarter, block.length - steps)));
+    cells.fill(0);
     const found: number[] = [];
-    let [a, b, c, d] = [0, 0, 0, 0];
-    for (let index = 0; index < steps; index++) {
-      // Never out of bounds, and a gigabyte passes here: the check for undefined would cost a third of the time.
-      a = next[a + (column[bytes[index] as number] as number)] as number;
-      b = next[b + (column[bytes[second + index] as number] as number)] as number;
-      c = next[c + (column[bytes[third + index] as number] as number)] as number;
-      d = next[d + (column[bytes[fourth + index] as number] as number)] as number;
-      if ((a | b | c | d) >= 0) continue;
-      a = this.#noted(a, index, found);
-      b = this.#noted(b, second + index, found);
-      c = this.#noted(c, third + index, found);
-      d = this.#noted(d, fourth + index, found);
-    }
+    for (let step = walk(0, steps); step < steps; step = walk(step + 1, steps))
+      for (let part = 0; part < cells.length; part++)
+        cells[part] = this.#noted(cells[part] ?? 0, (starts[part] ?? 0) + step, found);
     return Int32Array.from(found).toSorted();
   }
 
@@ -151,4 +143,34 @@ export class HintFinder {
     for (let offset = row + 1; offset < row + this.#width; offset++) this.#next[offset] = ~(offset + UNMADE);
     return row;
   }
+}
+
+/**
+ * Walks four parts of its bytes, each from its start and its cell. A gigabyte passes here, never out of bounds.
+ * V8 takes the arrays of a closure that is made only once for constants, which halves the time.
+ */
+function walker(table: { readonly next: Int32Array; readonly column: Uint8Array }, size: number) {
+  const { next, column } = table;
+  const bytes = Buffer.alloc(size);
+  const starts = new Int32Array(4);
+  const cells = new Int32Array(4);
+  /** Gives the step at which a part has come to a negative cell. `| 0` spares the checks for overflow. */
+  const walk = (from: number, steps: number): number => {
+    const { 1: second = 0, 2: third = 0, 3: fourth = 0 } = starts;
+    let { 0: a = 0, 1: b = 0, 2: c = 0, 3: d = 0 } = cells;
+    let step = from | 0;
+    for (; step < steps; step++) {
+      a = next[(a + (column[bytes[step] as number] as number)) | 0] as number;
+      b = next[(b + (column[bytes[(second + step) | 0] as number] as number)) | 0] as number;
+      c = next[(c + (column[bytes[(third + step) | 0] as number] as number)) | 0] as number;
+      d = next[(d + (column[bytes[(fourth + step) | 0] as number] as number)) | 0] as number;
+      if ((a | b | c | d) < 0) break;
+    }
+    cells[0] = a;
+    cells[1] = b;
+    cells[2] = c;
+    cells[3] = d;
+    return step;
+  };
+  return { bytes, starts, cells, walk };
 }

@@ -3,6 +3,8 @@
 // A log is mostly uneventful: one search for all hints, and for the marks of errors, finds the lines that are worth
 // taking apart; the others are never looked at one by one. The hints that such a line holds tell which patterns are
 // tried on it: how many signatures there are does not matter.
+import { flatMapped } from '../lib/flat-mapped.ts';
+import { grouped } from '../lib/grouped.ts';
 import { masked } from '../lib/mask.ts';
 import { FAILURE_HINTS } from './failure.ts';
 import { HintFinder } from './hint-finder.ts';
@@ -40,14 +42,22 @@ export class Matcher {
   readonly #finder: HintFinder;
   /** Which signatures have a hint, by its number in the finder: as places in `signatures`. */
   readonly #byHint: readonly (readonly number[])[];
+  /** The same for the hints of `after`, by id. */
+  readonly #excusedByHint: readonly (readonly string[] | undefined)[];
+  /** A message is asked for several times in a row. */
+  #last = { message: '', hints: [] as readonly number[] };
 
   constructor(signatures: readonly Signature[]) {
     this.signatures = signatures;
     const byHint = new Map<string, number[]>();
     for (const [place, { hints }] of signatures.entries())
       for (const hint of new Set(hints)) byHint.set(hint, [...(byHint.get(hint) ?? []), place]);
+    const excuses = grouped(
+      signatures.flatMap(({ id, after }) => after?.hints.map((hint) => ({ id, hint })) ?? []),
+      ({ hint }) => hint,
+    );
     for (const hint of [
-      ...signatures.flatMap(({ after }) => after?.hints ?? []),
+      ...excuses.keys(),
       ...signatures.flatMap(({ ends }) => (typeof ends === 'object' ? ends.hints : [])),
       ...TURN_HINTS,
       ...FAILURE_HINTS,
@@ -56,6 +66,7 @@ export class Matcher {
       if (!byHint.has(hint)) byHint.set(hint, []);
     this.#finder = new HintFinder([...byHint.keys()]);
     this.#byHint = [...byHint.values()];
+    this.#excusedByHint = [...byHint.keys()].map((hint) => excuses.get(hint)?.map(({ id }) => id));
   }
 
   /** Offsets inside the lines of the text on which something may be, one per line, ascending. */
@@ -87,10 +98,20 @@ export class Matcher {
       .toSorted((a, b) => longest(b) - longest(a))[0];
   }
 
+  /** Ids of the signatures that are ordinary after this line. */
+  excusedBy({ message }: LogLine): readonly string[] {
+    return flatMapped(this.#hintsIn(message), (hint) => this.#excusedByHint[hint] ?? []);
+  }
+
+  #hintsIn(message: string): readonly number[] {
+    if (message !== this.#last.message) this.#last = { message, hints: [...this.#finder.within(message)] };
+    return this.#last.hints;
+  }
+
   /** In the order of the signatures. */
   #hinted(message: string, program: string | undefined): readonly Signature[] {
     const places: number[] = [];
-    for (const hint of this.#finder.within(message))
+    for (const hint of this.#hintsIn(message))
       for (const place of this.#byHint[hint] ?? []) if (!places.includes(place)) places.push(place);
     const hinted: Signature[] = [];
     const isAny = program === undefined || (places.length > 0 && WRAPPER.test(program));

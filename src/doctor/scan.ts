@@ -84,7 +84,6 @@ export class FileScan {
   readonly #routers: VirtualRouters;
   readonly #turns: Turns;
   readonly #clockBack;
-  readonly #excusable: readonly Signature[];
   /** When a line was last seen that makes those after it ordinary, by signature. */
   readonly #excused = new Map<string, number>();
   #isTranslated = false;
@@ -101,7 +100,6 @@ export class FileScan {
     this.#powerLoss = signatures.find(({ derived }) => derived === 'power-loss');
     this.#routers = new VirtualRouters(signatures);
     this.#turns = new Turns(signatures);
-    this.#excusable = signatures.filter(({ after }) => after !== undefined);
     this.#clockBack = signatures.find(({ derived }) => derived === 'clock-back');
   }
 
@@ -208,8 +206,7 @@ export class FileScan {
   }
 
   #noteOrdinary(line: LogLine): void {
-    for (const { id, after } of this.#excusable)
-      if (after?.hints.some((hint) => line.message.includes(hint)) === true) this.#excused.set(id, line.time ?? 0);
+    for (const id of this.#options.matcher.excusedBy(line)) this.#excused.set(id, line.time ?? 0);
   }
 
   #isOrdinary({ id, after, before }: Signature, { time = 0 }: LogLine, at: Located): boolean {

@@ -158,7 +158,10 @@ function below({ path, location }: Place, name: string): Place {
 /** It is opened when it is read. */
 function fileAt(place: Place, found: Stats): FoundFile {
   async function* chunks(): Chunks {
-    yield* createReadStream(place.location, { highWaterMark: CHUNK }) as Chunks;
+    // Each read waits for another thread: of a large file several chunks are taken at once.
+    const highWaterMark = found.size > 100 * CHUNK ? 8 * CHUNK : CHUNK;
+    for await (const read of createReadStream(place.location, { highWaterMark }) as Chunks)
+      for (let at = 0; at < read.length; at += CHUNK) yield read.subarray(at, at + CHUNK);
   }
   const { mtimeMs: modified, mode, size } = found;
   return { ...place, modified, mode: mode & 0o7777, size, isNamed: false, isOnDisk: found.isFile(), chunks: chunks() };
