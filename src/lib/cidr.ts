@@ -19,9 +19,13 @@ export interface Address {
   readonly number: bigint;
 }
 
+/** ipaddr.js reads an address twice to tell, and throws for what is none. */
+const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
+
 /** Four-part decimal IPv4 or IPv6 without a zone; undefined for anything else (`10.1`, `010.0.0.1`, `fe80::1%eth0`). */
 export function parseAddress(text: string): Address | undefined {
-  if (ipaddr.IPv4.isValidFourPartDecimal(text)) return fromBytes(ipaddr.IPv4.parse(text).toByteArray());
+  if (IPV4.test(text))
+    return { family: 4, number: BigInt(text.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)) };
   if (!/^[0-9A-Fa-f:.]+$/.test(text) || !text.includes(':') || !ipaddr.IPv6.isValid(text)) return undefined;
   return fromBytes(ipaddr.IPv6.parse(text).toByteArray());
 }

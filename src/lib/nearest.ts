@@ -3,7 +3,7 @@
 // Edit distance with transpositions, case ignored. Gives undefined rather than a far-fetched guess: at most one
 // edit per three letters, and one edit for very short words.
 
-export function nearest(word: string, candidates: Iterable<string>): string | undefined {
+export function nearest(word: string, candidates: Iterable<string>, mostEdits = Infinity): string | undefined {
   // Long inputs are never typing errors of a name, and comparing them costs time.
   if (word.length === 0 || word.length > 100) return undefined;
   const wanted = word.toLowerCase();
@@ -11,7 +11,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
   for (const name of candidates) {
     if (name === word) return name;
     const longest = Math.max(word.length, name.length);
-    const allowed = Math.max(1, Math.floor(longest / 3));
+    const allowed = Math.min(Math.max(1, Math.floor(longest / 3)), best?.distance ?? mostEdits);
     if (Math.abs(word.length - name.length) > allowed) continue;
     const distance = editDistance(wanted, name.toLowerCase(), allowed);
     // Two letters that share nothing are not a typing error of each other.
@@ -25,11 +25,14 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
 const MOST_GUESSES = 500;
 
 /** The same for many words, of which most come again and again: each is looked up once. */
-export function nearestAmong(candidates: readonly string[]): (word: string) => string | undefined {
+export function nearestAmong(
+  candidates: readonly string[],
+  mostEdits = Infinity,
+): (word: string) => string | undefined {
   const known = new Map<string, string | undefined>(candidates.map((name) => [name, name]));
   const most = known.size + MOST_GUESSES;
   return (word) => {
-    if (!known.has(word) && known.size < most) known.set(word, nearest(word, candidates));
+    if (!known.has(word) && known.size < most) known.set(word, nearest(word, candidates, mostEdits));
     return known.get(word);
   };
 }

@@ -1,0 +1,29 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+
+import { cases } from '../../test/support/cases.ts';
+import { beginningOf, firstMatching } from './patterns.ts';
+
+it.each([
+  [/^log\.(?:file|dir)/, 'log'],
+  [/^logs?\./, 'log'],
+  [/^log|file/, ''],
+  [/^log[(]|file[)]/, ''],
+  [/^log/i, ''],
+  [/log/, ''],
+])('%s begins with %j', (pattern, beginning) => {
+  expect(beginningOf(pattern)).toBe(beginning);
+});
+
+it('finds the row that trying all of them finds', () => {
+  const piece = fc.constantFrom('a', 'b', 'a?', 'b*', 'a+', 'b{0,1}', '|', '|^', '(a|b)', '((a)|b)', '[(]', '[)]', '$');
+  const pattern = fc.array(piece, { maxLength: 5 }).map((pieces) => new RegExp(`^${pieces.join('')}`));
+  const text = fc.string({ unit: fc.constantFrom('a', 'b', '(', ')'), maxLength: 5 });
+  fc.assert(
+    fc.property(fc.array(pattern, { maxLength: 3 }), text, (rows, each) => {
+      expect(firstMatching(rows, (row) => row)(each)).toBe(rows.find((row) => row.test(each)));
+      expect(rows.filter((row) => row.test(each) && !each.startsWith(beginningOf(row)))).toEqual([]);
+    }),
+    { numRuns: cases(5000) },
+  );
+});
