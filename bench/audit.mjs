@@ -29,6 +29,12 @@ const SECTIONS = {
       : '') +
     `frontend f${at}\n bind 10.1.${at >> 8}.${at & 255}:8774 ssl crt /etc/haproxy/all.pem\n acl old path_beg /v1\n http-request deny if old\n default_backend b${at}\n` +
     `backend b${at}\n balance source\n option httpchk GET /\n server a 10.0.0.1:8774 check inter 2s\n server b 10.0.0.2:8774 check\n server c 10.0.0.3:8774\n`,
+  // Long lines, of which few come twice.
+  'haproxy-servers.cfg': (at) =>
+    `listen service_${at}\n  bind 192.168.100.10:${10_000 + at}\n  balance source\n  option httpchk GET /health/${at}\n` +
+    [1, 2, 3]
+      .map((host) => `  server controller${host} 192.168.100.1${host}:${10_000 + at} check inter 2000 rise 2 fall 5\n`)
+      .join(''),
   'keepalived.conf': (at) =>
     `vrrp_instance v${at} {\n interface eth${at >> 7}\n state MASTER\n virtual_router_id ${(at % 255) + 1}\n priority 100\n nopreempt\n virtual_ipaddress {\n  10.${at >> 16}.${(at >> 8) & 255}.${at & 255}\n }\n}\n`,
   'haproxy-routes.cfg': (at) =>

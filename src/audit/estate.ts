@@ -268,7 +268,9 @@ function indexOf({ sections }: SectionedDocument): ReadonlyMap<string, ReadonlyM
 
 /** The option of a flat file that counts: the last one. */
 export function lastOption(options: readonly Option[], key: string): Option | undefined {
-  return options.findLast((option) => option.key === key);
+  // V8 does not optimise findLast.
+  for (let index = options.length - 1; index >= 0; index--) if (options[index]?.key === key) return options[index];
+  return undefined;
 }
 
 /** `a, b,c` is three; nothing for an option that is not there. */
@@ -283,11 +285,12 @@ export function sectionPlace(document: SectionedDocument, section: string) {
 }
 
 export function lineOf(file: AuditFile, line: number): string {
-  const text = file.view(linesOf)[line - 1] ?? '';
+  const text = file.view(textLinesOf)[line - 1] ?? '';
   return text.endsWith('\r') ? text.slice(0, -1) : text;
 }
 
-function linesOf({ text }: AuditFile): readonly string[] {
+/** For `file.view`. */
+export function textLinesOf({ text }: AuditFile): readonly string[] {
   return text.split('\n');
 }
 

@@ -123,12 +123,12 @@ const OF_OPENSTACK =
   /\/etc\/(?:kolla|nova|neutron|quantum|cinder|glance|keystone|heat|octavia|swift)\/|^\[(?:oslo_\w+|keystone_authtoken)\]|^(?:transport_url|rabbit_hosts?|connection|auth_url) *=/m;
 
 /** What stands in a file of the kind, where others have files of the same name. */
-const FITS: { readonly [K in Kind]?: RegExp } = {
+const FITS: { readonly [K in Kind]?: Pick<RegExp, 'test'> } = {
   keepalived: /\{|^[ \t]*(?:include|vrrp_|global_defs|virtual_|unicast_src_ip|advert_int|notify_master|lb_kind)/m,
   mycnf:
     /^[ \t]*(?:\[(?:client|mysql|mariadb|galera|server|sst|xtrabackup|embedded|isamchk|myisamchk)|!include|wsrep_|innodb_|mysqld\])/im,
   // Squid has lines of `acl` too.
-  haproxy: /^(?![^]*\nhttp_access )/,
+  haproxy: { test: (text) => !text.includes('\nhttp_access ') },
   clouds: /\bauth(?:_url)?:/,
   devstack:
     /\|localrc|^(?:ADMIN_PASSWORD|HOST_IP|F[A-Z]+_RANGE|ENABLED_SERVICES|Q_AGENT)\b|^enable_(?:service|plugin)\b|^\[\[post-config/m,

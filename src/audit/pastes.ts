@@ -12,6 +12,8 @@ const AROUND = /^(?:```\w*|(?:\[[\w.-]+@[^\]]*\]|[\w.-]+@[\w.-]+[: ]\S*) ?[#$](?
 const NAMED = /^(?:.*\n){0,3}?(?:.{0,80}\b(?:cat|less|more|vim?|nano) |# ?)(\/etc\/[\w./-]+)\s*$/m;
 const NUMBERED = /^ {0,8}(\d{1,5})(?::|[ \t\r]|$)/;
 const GREPPED = /^(\/etc\/[\w./-]+):(?:\d+:)?/;
+/** So many characters tell what a text is: more than a nova.conf with all its comments has. */
+const TELLING = 400_000;
 
 /** By what only that file has; the first that fits. */
 const NAMES: readonly (readonly [RegExp, string])[] = [
@@ -140,6 +142,7 @@ export function withoutNumbers(text: string): string | undefined {
 
 /** Options that `grep -r` printed: the lines without the names of their files, and the first of those names. */
 export function withoutGrep(text: string): { readonly text: string; readonly name: string } | undefined {
+  if (!text.includes('/etc/')) return undefined;
   const lines = text.replaceAll(AROUND, '').split('\n');
   const name = GREPPED.exec(lines.find((line) => line.trim() !== '') ?? '')?.[1];
   if (name === undefined || !lines.every((line) => line.trim() === '' || GREPPED.test(line))) return undefined;
@@ -155,7 +158,8 @@ export function withoutFrame(text: string): string {
   return markedIfCut(bare, marginOf);
 }
 
-export function formerName(text: string): string | undefined {
+export function formerName(whole: string): string | undefined {
+  const text = whole.slice(0, TELLING);
   if (isNeutronFragment(text)) return NEUTRON_FRAGMENT;
   const names = text.startsWith('#!') ? NAMES : [...NAMES, ...OF_THE_CLOUD];
   return (

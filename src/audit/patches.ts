@@ -1,7 +1,7 @@
 // The patches of findings as one unified diff, for `patch -p0` or `git apply --unidiff-zero -p0`.
 // Without lines of context, since those may hold passwords. Only printed; nothing here writes a file. Pure.
+import type { AuditFinding } from './finding.ts';
 import type { Patch } from './rule.ts';
-import type { AuditFinding } from './run.ts';
 
 export function patchText(findings: readonly AuditFinding[]): string {
   const patches = findings.flatMap(({ patch }) => patch ?? []);

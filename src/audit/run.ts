@@ -1,30 +1,21 @@
 // Runs the rules over an estate: findings with their severity, what could not be decided, what was set aside.
 //
 // A finding is set aside by a comment on its line or the line above (`# hastack: ignore KA12 reason`), which needs a
-// reason, or by a baseline: what was known before. A message may quote a damaged line: it is masked.
+// reason, or by a baseline: what was known before.
 // A rule that throws is a bug and is not caught. Pure.
-import type { Finding, FindingReport, Undecided } from '../model/finding.ts';
-import { sha256Hex } from '../lib/hash.ts';
-import { masked } from '../lib/mask.ts';
+import { remembered } from '../lib/remembered.ts';
+import type { FindingReport, Severity, Undecided } from '../model/finding.ts';
 import type { AuditFile, Estate } from './estate.ts';
 import { lineOf } from './estate.ts';
+import { RuleFinding } from './finding.ts';
+import type { AuditFinding, Found } from './finding.ts';
 import { NOT_SHOWN, hasNoHeads } from './ini-fragments.ts';
 import { EFFECTS, severityOf } from './rule.ts';
-import type { Effect, Hit, Missing, Patch, Rule, RuleResult } from './rule.ts';
+import type { Hit, Missing, Rule } from './rule.ts';
 import { restsOnPlaceholder } from './templates.ts';
 import { showsCluster } from './views/clusters.ts';
 import { hasGaps } from './views/gaps.ts';
 import { isEdited, restsOnStandIn } from './views/stand-ins.ts';
-
-export interface AuditFinding extends Finding {
-  readonly effect: Effect;
-  readonly title: string;
-  /** The exact lines to write; `remediation` starts with them. */
-  readonly write?: string;
-  readonly patch?: Patch;
-  /** Stays the same when lines move: what baselines are made of. */
-  readonly fingerprint: string;
-}
 
 export interface SetAside {
   readonly finding: AuditFinding;
@@ -49,19 +40,12 @@ export function audit(estate: Estate, rules: readonly Rule[], options: AuditOpti
   const undecided = new Map(estate.of('oslo').filter(hasNoHeads).map(withoutSections));
   const estates = [estate, ...estate.versions];
   for (const rule of rules) {
-    const head = headOf(rule);
-    const seen = new Set<string>();
-    for (const [part, result] of resultsOf(rule, estates)) {
-      if ('missing' in result) {
-        undecided.set(`${rule.id} ${result.missing}`, { rule: rule.id, missing: result.missing });
-        continue;
-      }
-      const key = `${result.at.line ?? 0}:${result.at.column ?? 0}:${result.at.file} ${result.message}`;
-      if (seen.has(key)) continue;
-      seen.add(key);
-      const finding = findingOf(part, { rule, head: weighed(part, { rule, head }, result) }, result);
+    const { hits, missing } = resultsOf(rule, estates);
+    for (const each of missing) undecided.set(`${rule.id} ${each}`, { rule: rule.id, missing: each });
+    for (const found of distinct(hits)) {
+      const finding = new RuleFinding(rule, found, weighed(rule, found));
       const reason =
-        reasonToIgnore(part, rule.id, result) ??
+        reasonToIgnore(rule.id, found) ??
         options.inherent?.[rule.id] ??
         (options.baseline?.has(finding.fingerprint) === true ? 'in the baseline' : undefined);
       if (reason === undefined) findings.push(finding);
@@ -82,22 +66,42 @@ function withoutEchoes(
 ): readonly AuditFinding[] {
   const general = new Set(rules.filter(({ isGeneral }) => isGeneral).map(({ id }) => id));
   if (!findings.some(({ rule }) => general.has(rule))) return findings;
-  const placeOf = ({ at }: AuditFinding) => `${at.file}:${at.line}`;
+  const toldIn = remembered((_file: string) => new Set<number | undefined>());
   const all = [...findings, ...setAside.map(({ finding }) => finding)];
-  const told = new Set(all.filter(({ rule, severity }) => !general.has(rule) && severity !== 'info').map(placeOf));
-  return findings.filter((each) => !general.has(each.rule) || !told.has(placeOf(each)));
+  for (const { rule, severity, at } of all) if (!general.has(rule) && severity !== 'info') toldIn(at.file).add(at.line);
+  return findings.filter(({ rule, at }) => !general.has(rule) || !toldIn(at.file).has(at.line));
 }
 
 /** Without what rests on something that the file does not show. */
-function* resultsOf(rule: Rule, estates: readonly Estate[]): Iterable<readonly [Estate, RuleResult]> {
+function resultsOf(rule: Rule, estates: readonly Estate[]) {
+  const hits: Found[] = [];
+  const missing = new Set<string>();
   for (const estate of estates) {
-    for (const result of rule.evaluate(estate)) {
-      const file = 'at' in result ? estate.at(result.at.file) : undefined;
-      if ('missing' in result || file === undefined) yield [estate, result];
-      else if (!file.view(hasNoHeads) || (rule.needsSection !== true && result.at.line !== NOT_SHOWN.line))
-        yield [estate, openValue(rule, file, result) ?? result];
+    for (const hit of rule.evaluate(estate)) {
+      if ('missing' in hit) {
+        missing.add(hit.missing);
+        continue;
+      }
+      const file = estate.at(hit.at.file);
+      if ((rule.needsSection === true || hit.at.line === NOT_SHOWN.line) && file?.view(hasNoHeads) === true) continue;
+      const open = file && openValue(rule, file, hit);
+      if (open === undefined) hits.push({ hit, estate, file });
+      else missing.add(open.missing);
     }
   }
+  return { hits, missing };
+}
+
+/** Most rules go down a file: then none can be there twice. */
+function distinct(all: readonly Found[]): readonly Found[] {
+  if (all.every(({ hit }, index) => index === 0 || (hit.at.line ?? 0) > (all[index - 1]?.hit.at.line ?? 0))) return all;
+  const seen = new Set<string>();
+  return all.filter(({ hit: { at, message } }) => {
+    const key = `${at.line ?? 0}:${at.column ?? 0}:${at.file} ${message}`;
+    const isNew = !seen.has(key);
+    seen.add(key);
+    return isNew;
+  });
 }
 
 const HIDDEN = 'the values that are hidden, or that a template fills in';
@@ -121,111 +125,30 @@ const EFFECT_ORDER = new Map(Object.keys(EFFECTS).map((effect, index) => [effect
 
 function mostDangerousFirst(a: AuditFinding, b: AuditFinding): number {
   return (
-    SEVERITIES[a.severity] - SEVERITIES[b.severity] ||
-    (EFFECT_ORDER.get(a.effect) ?? 0) - (EFFECT_ORDER.get(b.effect) ?? 0) ||
+    (a.severity === b.severity ? 0 : SEVERITIES[a.severity] - SEVERITIES[b.severity]) ||
+    (a.effect === b.effect ? 0 : (EFFECT_ORDER.get(a.effect) ?? 0) - (EFFECT_ORDER.get(b.effect) ?? 0)) ||
     (a.rule < b.rule ? -1 : a.rule > b.rule ? 1 : 0) ||
     (a.at.file < b.at.file ? -1 : a.at.file > b.at.file ? 1 : (a.at.line ?? 0) - (b.at.line ?? 0))
   );
 }
 
-/** What all findings of a rule have in common. */
-function headOf(rule: Rule) {
-  return {
-    rule: rule.id,
-    severity: severityOf(rule),
-    impact: `${rule.letter}: ${rule.explanation}`,
-    source: rule.source ?? 'judgement only: no source or drill proves it yet',
-    effect: rule.effect,
-    title: rule.title,
-  };
-}
-
 /** What was cut off may mend it, and a single host has no second one by intent. */
-function weighed(estate: Estate, { rule, head }: Telling, { at, isUnsure }: Hit): Telling['head'] {
-  if (head.severity !== 'critical') return head;
+function weighed(rule: Rule, { estate, file, hit: { at, isUnsure } }: Found): Severity {
+  const severity = severityOf(rule);
+  if (severity !== 'critical') return severity;
   const isAlone = rule.needsCluster === true && !estate.view(showsCluster);
-  const file = estate.at(at.file);
   const isPart = file !== undefined && rule.missesLines === true && (file.isTemplate || hasGaps(file));
   const isChanged =
     file?.isCopy === true && (isEdited(lineOf(file, at.line ?? 0)) || file.optionalLines.has(at.line ?? 0));
   const isInDoubt = isUnsure === true || isAlone || isPart || isChanged || file?.view(hasNoHeads) === true;
-  return isInDoubt ? { ...head, severity: 'warning' } : head;
-}
-
-interface Telling {
-  readonly rule: Rule;
-  readonly head: ReturnType<typeof headOf>;
-}
-
-function findingOf(estate: Estate, { rule, head }: Telling, { at, host, message, write, patch }: Hit): AuditFinding {
-  const file = estate.at(at.file);
-  // One after the other: a spread of them would have a shape of its own for each finding, which is slow to make and to read.
-  const found = Object.assign(new Fingerprint({ rule: rule.id, file, at, host }), head, {
-    message: masked(message),
-    at: file?.within === undefined ? at : { ...at, file: file.within },
-  });
-  if (host !== undefined) Object.assign(found, { host });
-  const finding = Object.assign(found, { remediation: remediationOf(rule, write) });
-  if (write !== undefined) Object.assign(finding, { write });
-  if (patch === undefined || (file !== undefined && !takesPatch(file, patch))) return finding;
-  return Object.assign(finding, { patch: file?.view(isOfWindows) === true ? withReturns(patch) : patch });
-}
-
-/** Its line stands in the file as the rule has seen it. */
-function takesPatch({ margin, within, isTemplate }: AuditFile, { before }: Patch): boolean {
-  return margin === 0 && within === undefined && !(isTemplate && before.includes('${'));
-}
-
-interface Fingered {
-  readonly rule: string;
-  readonly file: AuditFile | undefined;
-  readonly at: Hit['at'];
-  readonly host: string | undefined;
-}
-
-/** Made when asked for: few ask. Of a class, since a getter of its own makes each of many findings slow and large. */
-class Fingerprint {
-  readonly #of: Fingered;
-
-  constructor(of: Fingered) {
-    this.#of = of;
-  }
-
-  /** The line's text, not its number; hashed, since it may hold a password. */
-  get fingerprint(): string {
-    const { rule, file, at, host = '' } = this.#of;
-    const line = file === undefined || at.line === undefined ? '' : lineOf(file, at.line).trim();
-    return sha256Hex(`${rule}\0${file?.name ?? at.file}\0${host}\0${line}`).slice(0, 32);
-  }
-
-  toJSON(): object {
-    return Object.fromEntries([...Object.entries(this), ['fingerprint', this.fingerprint]]);
-  }
-}
-
-/** Asked once for each file, not for each of its findings. */
-function isOfWindows({ text }: AuditFile): boolean {
-  return text.includes('\r\n');
+  return isInDoubt ? 'warning' : severity;
 }
 
 function setsAside({ text }: AuditFile): boolean {
   return text.includes('hastack:');
 }
 
-/** A file of Windows: its lines end with a carriage return, which rules do not see and `patch` compares. */
-function withReturns(patch: Patch): Patch {
-  const after = patch.after.split('\n').map((line) => `${line}\r`).join('\n'); // prettier-ignore
-  return { ...patch, before: patch.insert === true ? '' : `${patch.before}\r`, after };
-}
-
-/** The exact lines first, and what the rule advises when that says more. */
-function remediationOf({ remediation }: Rule, write: string | undefined): string {
-  if (write === undefined) return remediation;
-  return remediation === `Write \`${write}\`.` ? write : `${write}\n(${remediation})`;
-}
-
-function reasonToIgnore(estate: Estate, rule: string, { at }: Hit): string | undefined {
-  const file = estate.at(at.file);
+function reasonToIgnore(rule: string, { file, hit: { at } }: Found): string | undefined {
   if (file === undefined || at.line === undefined || !file.view(setsAside)) return undefined;
   for (const number of [at.line, at.line - 1]) {
     const text = number < 1 ? '' : lineOf(file, number);

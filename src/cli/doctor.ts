@@ -1,7 +1,7 @@
 // hastack doctor: reads logs as they are found and says what went wrong, in which order, and what to do.
 // Needs no root and changes nothing. Exit 1 when an incident is critical (--strict: a warning). Configuration that lies
 // beside the logs is audited too, and shown where it has to do with what happened.
-import type { AuditFinding } from '../audit/run.ts';
+import type { AuditFinding } from '../audit/finding.ts';
 import type { DoctorReport } from '../doctor/diagnose.ts';
 import type { Signature } from '../doctor/signature.ts';
 import { HastackError } from '../model/error.ts';

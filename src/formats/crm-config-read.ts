@@ -2,6 +2,8 @@
 //
 // A statement goes on after a \ and on indented lines. Statements and words that it does not know are passed over.
 // Never throws. Manual: crm(8)
+import { flatMapped } from '../lib/flat-mapped.ts';
+import { grouped } from '../lib/grouped.ts';
 import type { Option, Parsed, Place } from './document.ts';
 import { ruleOf, scoreOf, withTemplate } from './pacemaker-document.ts';
 import type {
@@ -12,7 +14,7 @@ import type {
   PacemakerNode,
   PacemakerResource,
 } from './pacemaker-document.ts';
-import { Problems, placeIn, textLines } from './text-lines.ts';
+import { Problems, textLines } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
 interface Word extends Place {
@@ -59,7 +61,8 @@ export function isCrmConfig(text: string): boolean {
 export function parseCrmConfig(text: string, file: string): Parsed<PacemakerDocument> {
   const problems = new Problems();
   const all = statementsIn(textLines(text, problems));
-  const of = (keyword: string) => all.filter((each) => each.keyword === keyword);
+  const byKeyword = grouped(all, ({ keyword }) => keyword);
+  const of = (keyword: string) => byKeyword.get(keyword) ?? [];
   const parents = parentsIn(all);
   const templates = new Map(
     of('rsc_template').map((each) => [`@${each.words[0]?.text ?? ''}`, resourceOf(each, parents)]),
@@ -76,7 +79,7 @@ export function parseCrmConfig(text: string, file: string): Parsed<PacemakerDocu
       resources: of('primitive').map((each) =>
         withTemplate(resourceOf(each, parents), templates.get(each.words[1]?.text ?? '')),
       ),
-      constraints: all.flatMap(constraintOf),
+      constraints: flatMapped(all, constraintOf),
       ...(containers.length === 0 ? {} : { containers }),
       ...(defaults.length === 0 ? {} : { defaults }),
     },
@@ -88,19 +91,28 @@ function statementsIn(lines: readonly TextLine[]): readonly Statement[] {
   const statements: Statement[] = [];
   let goesOn = false;
   for (const line of lines) {
-    const text = line.text.replace(COMMAND, (command) => ' '.repeat(command.length));
+    const text = line.text.includes('crm')
+      ? line.text.replace(COMMAND, (command) => ' '.repeat(command.length))
+      : line.text;
     if (/^\s*(?:#|$)/.test(text)) continue;
-    const words = [...text.matchAll(/(?:"[^"]*"|[^\s"\\]|\\(?=\S))+/g)].map((match) => ({
-      text: match[0],
-      ...placeIn(line, match.index),
-    }));
-    const [first, ...rest] = words;
+    const words = wordsIn(text, line.number);
+    const first = words[0];
     if (goesOn || (/^\s/.test(line.text) && !KEYWORDS.test(first?.text ?? '')))
       for (const word of words) statements.at(-1)?.words.push(word);
-    else if (first !== undefined) statements.push({ keyword: first.text, words: rest, ...at(first) });
+    else if (first !== undefined)
+      statements.push({ keyword: first.text, words: words.slice(1), line: first.line, column: first.column });
     goesOn = line.text.trimEnd().endsWith('\\');
   }
   return statements;
+}
+
+function wordsIn(written: string, line: number): readonly Word[] {
+  let end = 0;
+  return (written.match(/(?:"[^"]*"|[^\s"\\]|\\(?=\S))+/g) ?? []).map((text) => {
+    const start = written.indexOf(text, end);
+    end = start + text.length;
+    return { text, line, column: start + 1 };
+  });
 }
 
 /** The group or clone around each resource or group. */
@@ -127,22 +139,23 @@ function nodeOf({ words }: Statement): readonly PacemakerNode[] {
 }
 
 function resourceOf(statement: Statement, parents: ReadonlyMap<string, Statement>): PacemakerResource {
-  const [id = '', agent = ''] = statement.words.map(({ text }) => text);
+  const id = statement.words[0]?.text ?? '';
   const parts = partsIn(statement.words.slice(2));
   const parent = parents.get(id);
   const group = parent?.keyword === 'group' ? parent.words[0]?.text : undefined;
   const clone = group === undefined ? parent : parents.get(group);
   return {
     id,
-    agent: agentOf(agent),
+    line: statement.line,
+    column: statement.column,
+    agent: agentOf(statement.words[1]?.text ?? ''),
     attributes: optionsOf(parts, 'params'),
     meta: optionsOf(parts, 'meta'),
     operations: parts
       .filter(({ keyword }) => keyword === 'op')
-      .map((part) => ({ name: part.name, options: part.options, ...at(part) })),
+      .map(({ name, options, line, column }) => ({ name, options, line, column })),
     ...(group === undefined ? {} : { group, position: parent?.words.findIndex(({ text }) => text === id) ?? 0 }),
     ...(clone === undefined ? {} : { clone: cloneOf(clone) }),
-    ...at(statement),
   };
 }
 
@@ -163,10 +176,10 @@ function partsIn(words: readonly Word[]): readonly Part[] {
   const parts = [part];
   for (const word of words) {
     // Behind the rule of a set of parameters stand the parameters, for the nodes that it chooses.
-    if (part.keyword === 'params' && (word.text === 'rule' || (OF_DATES.test(word.text) && part.name === 'rule')))
+    if (part.keyword === 'params' && (word.text === 'rule' || (part.name === 'rule' && OF_DATES.test(word.text))))
       part.name = 'rule';
     else if (PARTS.test(word.text)) {
-      part = { keyword: word.text, name: '', options: [], ...at(word) };
+      part = { line: word.line, column: word.column, keyword: word.text, name: '', options: [] };
       parts.push(part);
     } else if (word.text.includes('=')) part.options.push(...optionOf(word));
     else part.name ||= word.text;
@@ -175,28 +188,38 @@ function partsIn(words: readonly Word[]): readonly Part[] {
 }
 
 function optionsOf(parts: readonly Part[], keyword: string): readonly Option[] {
-  return parts.filter((part) => part.keyword === keyword).flatMap(({ options }) => options);
+  return flatMapped(parts, (part) => (part.keyword === keyword ? part.options : []));
 }
 
 function optionOf(word: Word): readonly Option[] {
   const key = /^(\w[\w.-]*)=/.exec(word.text)?.[1];
   if (key === undefined) return [];
   const value = word.text.slice(key.length + 1).replaceAll('"', '');
-  return [{ key, value, valueAt: { line: word.line, column: word.column + key.length + 1 }, ...at(word) }];
+  return [
+    {
+      key,
+      value,
+      valueAt: { line: word.line, column: word.column + key.length + 1 },
+      line: word.line,
+      column: word.column,
+    },
+  ];
 }
 
 /** `colocation ID inf: a b:Master`, `order ID Mandatory: b:promote ( a c )`, `location ID a 100: node`. */
-function constraintOf({ keyword, words: [id, ...rest] }: Statement): readonly PacemakerConstraint[] {
+function constraintOf({ keyword, words }: Statement): readonly PacemakerConstraint[] {
+  const id = words[0];
   const kind = KINDS.get(keyword);
   if (kind === undefined || id === undefined) return [];
-  const named = (kind === 'location' ? rest.slice(0, 1) : rest).flatMap(({ text }) => {
-    const [, name, role = ''] = /^([\w.-]+)(?::(\w+))?$/.exec(text) ?? [];
+  const rest = words.slice(1);
+  const named = flatMapped(kind === 'location' ? rest.slice(0, 1) : rest, ({ text }) => {
+    const { 1: name, 2: role = '' } = /^([\w.-]+)(?::(\w+))?$/.exec(text) ?? [];
     return name === undefined ? [] : [{ name, role }];
   });
   const promoted = named.filter(({ role }) => /^(?:master|promoted?)$/i.test(role)).map(({ name }) => name);
   const resources = named.map(({ name }) => name);
   const roles = promoted.length === 0 ? {} : { promoted };
-  return [{ id: id.text, kind, resources, ...roles, ...preferenceIn(kind, rest), ...at(id) }];
+  return [{ id: id.text, kind, resources, line: id.line, column: id.column, ...roles, ...preferenceIn(kind, rest) }];
 }
 
 function preferenceIn(kind: PacemakerConstraint['kind'], words: readonly Word[]): Partial<PacemakerConstraint> {
@@ -206,7 +229,7 @@ function preferenceIn(kind: PacemakerConstraint['kind'], words: readonly Word[])
   const index = words.findIndex(({ text }) => text.endsWith(':'));
   const score = scoreOf(words[index]?.text.slice(0, -1));
   const node = kind === 'location' && index >= 0 ? words[index + 1]?.text : undefined;
-  return node === undefined ? score : { ...score, node };
+  return node === undefined ? score : { node, ...score };
 }
 
 function mannerOf(order: string): Pick<PacemakerConstraint, 'isAdvisory' | 'inheritsPromote'> {

@@ -6,7 +6,7 @@
 import { grouped } from '../lib/grouped.ts';
 import type { Parsed, Place } from './document.ts';
 import type { HaproxySection } from './haproxy-cfg-write.ts';
-import { splitHaproxyLine } from './haproxy-words.ts';
+import { plainWords, splitHaproxyLine } from './haproxy-words.ts';
 import { Problems, placeIn, textLines } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
@@ -17,11 +17,13 @@ export interface HaproxyPlacedWord extends Place {
 }
 
 export interface HaproxyLine extends Place {
-  /** All words, also a leading `no` or `default`. */
+  /** All words, also a leading `no` or `default`. Made when asked for: where no place is needed, read `texts`. */
   readonly words: readonly HaproxyPlacedWord[];
   /** The same without their places. */
   readonly texts: readonly string[];
-  readonly modifier?: 'no' | 'default';
+  /** The number of the first line that is written just so. */
+  readonly original: number;
+  readonly modifier?: 'no' | 'default' | undefined;
   /** The first word after the modifier: `timeout`, `server`, `.if`. */
   readonly keyword: string;
   readonly conditional: boolean;
@@ -30,11 +32,13 @@ export interface HaproxyLine extends Place {
 export interface HaproxyReadSection extends Place {
   /** '' for lines before the first section, which only .if and its like may be. */
   readonly keyword: string;
-  readonly name?: string;
-  readonly nameAt?: Place;
+  readonly name?: string | undefined;
+  readonly nameAt?: Place | undefined;
   /** Words after the name: `from base`. */
   readonly arguments: readonly HaproxyPlacedWord[];
   readonly lines: readonly HaproxyLine[];
+  /** That of each line: rules ask a section for a hundred that it does not have. */
+  readonly keywords: readonly string[];
   readonly conditional: boolean;
 }
 
@@ -45,9 +49,11 @@ export interface HaproxyDocument {
 
 interface State {
   readonly problems: Problems;
-  readonly sections: (HaproxyReadSection & { readonly lines: HaproxyLine[] })[];
-  /** Each word is kept once. Rules compare them a million times, and V8 compares what was a key of an object by address. */
-  readonly texts: Record<string, string>;
+  readonly sections: (HaproxyReadSection & { readonly lines: HaproxyLine[]; readonly keywords: string[] })[];
+  /** Each keyword is kept once. Rules compare them a million times, and V8 compares what was a key of an object by address. */
+  readonly keywords: Record<string, string>;
+  /** By what is written: sections repeat many of their lines. */
+  readonly originals: Map<string, Line>;
   /** Places of the .if that are open, and whether their .else was seen. */
   readonly conditions: { readonly place: Place; elseSeen: boolean }[];
 }
@@ -67,7 +73,13 @@ const DEEPEST_CONDITION = 15;
 
 export function parseHaproxyCfg(text: string, file: string): Parsed<HaproxyDocument> {
   const problems = new Problems();
-  const state: State = { problems, sections: [], texts: Object.create(null) as State['texts'], conditions: [] };
+  const state: State = {
+    problems,
+    sections: [],
+    keywords: Object.create(null) as State['keywords'],
+    originals: new Map(),
+    conditions: [],
+  };
   const lines = textLines(text, problems);
   for (const line of lines) readLine(state, line);
   for (const { place } of state.conditions) problems.add(place, 'this .if has no .endif');
@@ -89,21 +101,15 @@ export function haproxySections(document: HaproxyDocument): readonly HaproxySect
 }
 
 /** Lines of a section that start with these words, `no` and `default` aside: linesOf(section, 'timeout', 'client'). */
-export function linesOf(
-  section: HaproxyReadSection,
-  keyword: string,
-  ...more: readonly string[]
-): readonly HaproxyLine[] {
-  const long = section.lines.length > SHORT;
-  const lines = long ? indexed(section, keyword, more[0]) : section.lines;
-  if (long && more.length < 2) return lines;
-  // Rules ask each section for a hundred keywords: no closure for each.
+export function linesOf(section: HaproxyReadSection, keyword: string, next?: string): readonly HaproxyLine[] {
+  if (section.keywords.length > SHORT) return indexed(section, keyword, next);
   let found: HaproxyLine[] | undefined;
-  for (const line of lines)
-    if (line.keyword === keyword && goesOnWith(line, more)) {
-      if (found === undefined) found = [line];
-      else found.push(line);
-    }
+  for (let index = 0; index < section.keywords.length; index++) {
+    const line = section.keywords[index] === keyword ? section.lines[index] : undefined;
+    if (line === undefined || (next !== undefined && nextWord(line) !== next)) continue;
+    if (found === undefined) found = [line];
+    else found.push(line);
+  }
   return found ?? NONE;
 }
 
@@ -117,14 +123,12 @@ function indexed(section: HaproxyReadSection, keyword: string, next: string | un
   if (!byKeyword.has(section)) byKeyword.set(section, grouped(section.lines, (line) => line.keyword)); // prettier-ignore
   const lines = byKeyword.get(section)?.get(keyword) ?? NONE;
   if (next === undefined) return lines;
-  if (!byNextWord.has(lines)) byNextWord.set(lines, grouped(lines, ({ texts, modifier }) => texts[modifier === undefined ? 1 : 2])); // prettier-ignore
+  if (!byNextWord.has(lines)) byNextWord.set(lines, grouped(lines, nextWord));
   return byNextWord.get(lines)?.get(next) ?? NONE;
 }
 
-function goesOnWith({ texts, modifier }: HaproxyLine, more: readonly string[]): boolean {
-  const start = modifier === undefined ? 1 : 2;
-  for (let index = 0; index < more.length; index++) if (texts[start + index] !== more[index]) return false;
-  return true;
+function nextWord({ texts, modifier }: HaproxyLine): string | undefined {
+  return texts[modifier === undefined ? 1 : 2];
 }
 
 /** The defaults section that each proxy inherits from: the one it names with `from`, else the last one before it. */
@@ -133,7 +137,7 @@ export function inheritance(document: HaproxyDocument): ReadonlyMap<HaproxyReadS
   const named = new Map<string | undefined, HaproxyReadSection>();
   let last: HaproxyReadSection | undefined;
   for (const section of document.sections) {
-    const [from, name] = section.arguments;
+    const { 0: from, 1: name } = section.arguments;
     // Only proxies inherit without being told to.
     const base = from?.text === 'from' ? named.get(name?.text) : PROXIES.has(section.keyword) ? last : undefined;
     if (base !== undefined) found.set(section, base);
@@ -144,63 +148,93 @@ export function inheritance(document: HaproxyDocument): ReadonlyMap<HaproxyReadS
   return found;
 }
 
-function readLine(state: State, line: TextLine): void {
-  const { words, problem } = splitHaproxyLine(line.text);
-  if (problem !== undefined) {
-    state.problems.add(placeIn(line, problem.offset), problem.message);
-    return;
+class Line implements HaproxyLine {
+  readonly line: number;
+  readonly column: number;
+  readonly texts: readonly string[];
+  readonly original: number;
+  readonly modifier: HaproxyLine['modifier'];
+  readonly keyword: string;
+  conditional = false;
+  readonly #written: string;
+  #words: readonly HaproxyPlacedWord[] | undefined;
+
+  constructor({ number, text }: TextLine, texts: readonly string[], original: Line | undefined) {
+    const first = texts[0];
+    this.line = number;
+    this.column = original?.column ?? text.search(/[^ \t\v\f\r]/) + 1;
+    this.texts = texts;
+    this.original = original?.line ?? number;
+    this.modifier = first === 'no' || first === 'default' ? first : undefined;
+    this.keyword = texts[this.modifier === undefined ? 0 : 1] ?? '';
+    this.#written = text;
   }
-  const placed = words.map(({ text, offset, expands }) => ({
-    line: line.number,
-    column: offset + 1,
-    text: (state.texts[text] ??= text),
-    expands,
-  }));
-  const [first, second] = placed;
-  if (first === undefined) return;
-  if (line.text[words[0]?.offset ?? 0] === '[') {
-    state.problems.add(first, 'scopes ([...]) are not read');
-    return;
+
+  get words(): readonly HaproxyPlacedWord[] {
+    this.#words ??= splitHaproxyLine(this.#written).words.map((word) => ({
+      line: this.line,
+      column: word.offset + 1,
+      text: word.text,
+      expands: word.expands,
+    }));
+    return this.#words;
   }
-  const empty = placed.find((word) => word.text === '');
-  if (empty !== undefined) state.problems.add(empty, 'an empty word: HAProxy takes it for the end of the line');
-  if (first.text === '') return;
-  const extra = placed[MOST_WORDS];
-  if (extra !== undefined) {
-    state.problems.add(extra, `HAProxy reads at most ${MOST_WORDS} words on a line`);
-    return;
-  }
-  const modifier = first.text === 'no' || first.text === 'default' ? first.text : undefined;
-  const keyword = modifier === undefined ? first.text : (second?.text ?? '');
-  if (modifier !== undefined && !NEGATABLE.has(keyword)) {
-    state.problems.add(first, `HAProxy does not know \`${modifier}\` before \`${keyword.slice(0, 40)}\``);
-  }
-  if (modifier === undefined && SECTIONS.has(keyword)) beginSection(state, placed);
-  else addLine(state, { line: first.line, column: first.column, words: placed, keyword }, modifier);
 }
 
-function beginSection(state: State, [first, ...rest]: readonly HaproxyPlacedWord[]): void {
-  if (first === undefined) return;
+function readLine(state: State, written: TextLine): void {
+  const { problems } = state;
+  const original = state.originals.get(written.text);
+  const texts = original?.texts ?? textsOf(state, written);
+  if (texts.length === 0) return;
+  const line = new Line(written, texts, original);
+  if (original === undefined) state.originals.set(written.text, line);
+  if (written.text[line.column - 1] === '[') {
+    problems.add(line, 'scopes ([...]) are not read');
+    return;
+  }
+  const empty = texts.indexOf('');
+  if (empty >= 0) problems.add(line.words[empty] ?? line, 'an empty word: HAProxy takes it for the end of the line');
+  if (empty === 0) return;
+  if (texts.length > MOST_WORDS) {
+    problems.add(line.words[MOST_WORDS] ?? line, `HAProxy reads at most ${MOST_WORDS} words on a line`);
+    return;
+  }
+  const { modifier, keyword } = line;
+  if (modifier !== undefined && !NEGATABLE.has(keyword)) {
+    problems.add(line, `HAProxy does not know \`${modifier}\` before \`${keyword.slice(0, 40)}\``);
+  }
+  if (modifier === undefined && SECTIONS.has(keyword)) beginSection(state, line);
+  else addLine(state, line);
+}
+
+/** None of a line that HAProxy cannot split. */
+function textsOf({ problems, keywords }: State, line: TextLine): readonly string[] {
+  const plain = plainWords(line.text);
+  if (plain !== undefined) return plain.map((word, index) => (index === 0 ? (keywords[word] ??= word) : word));
+  const { words, problem } = splitHaproxyLine(line.text);
+  if (problem === undefined) return words.map(({ text }) => text);
+  problems.add(placeIn(line, problem.offset), problem.message);
+  return [];
+}
+
+function beginSection(state: State, { line, column, keyword, texts, words }: HaproxyLine): void {
   // `defaults from base` has no name.
-  const named = rest.length > 0 && !(first.text === 'defaults' && rest[0]?.text === 'from' && rest.length === 2);
-  const name = named ? rest[0] : undefined;
+  const name = keyword === 'defaults' && texts[1] === 'from' && texts.length === 3 ? undefined : words[1];
   state.sections.push({
-    line: first.line,
-    column: first.column,
-    keyword: first.text,
-    ...(name === undefined ? {} : { name: name.text, nameAt: { line: name.line, column: name.column } }),
-    arguments: named ? rest.slice(1) : rest,
+    line,
+    column,
+    keyword,
+    name: name && texts[1],
+    nameAt: name && { line, column: name.column },
+    arguments: words.slice(name === undefined ? 1 : 2),
     lines: [],
+    keywords: [],
     conditional: state.conditions.length > 0,
   });
 }
 
-function addLine(
-  state: State,
-  line: Omit<HaproxyLine, 'conditional' | 'texts'>,
-  modifier: HaproxyLine['modifier'],
-): void {
-  const { words, keyword } = line;
+function addLine(state: State, line: Line): void {
+  const { modifier, keyword } = line;
   // `no .if` opens nothing: HAProxy looks for conditions before it takes `no` away.
   const directive = modifier === undefined && keyword.startsWith('.');
   if (state.sections.length === 0) {
@@ -208,19 +242,21 @@ function addLine(
       state.problems.add(line, `\`${keyword.slice(0, 40)}\` stands before the first section`);
       return;
     }
-    state.sections.push({ line: line.line, column: 1, keyword: '', arguments: [], lines: [], conditional: false });
+    state.sections.push({
+      line: line.line,
+      column: 1,
+      keyword: '',
+      arguments: [],
+      lines: [],
+      keywords: [],
+      conditional: false,
+    });
   }
   if (directive) followCondition(state, line);
-  const conditional = state.conditions.length > (directive && keyword === '.if' ? 1 : 0);
-  const read = {
-    line: line.line,
-    column: line.column,
-    words,
-    texts: words.map(({ text }) => text),
-    keyword,
-    conditional,
-  };
-  state.sections.at(-1)?.lines.push(modifier === undefined ? read : { ...read, modifier });
+  line.conditional = state.conditions.length > (directive && keyword === '.if' ? 1 : 0);
+  const section = state.sections.at(-1);
+  section?.lines.push(line);
+  section?.keywords.push(keyword);
 }
 
 function followCondition(
@@ -254,4 +290,9 @@ export function basesOf(
   for (let base = inherited.get(section); base !== undefined && bases.length < MOST_BASES; base = inherited.get(base))
     bases.push(base);
   return bases;
+}
+
+/** Whether this word of the line has a variable of the environment. */
+export function expands(line: HaproxyLine, index: number): boolean {
+  return line.texts[index]?.includes('$') === true && line.words[index]?.expands === true;
 }

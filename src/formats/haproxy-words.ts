@@ -36,7 +36,8 @@ const SPECIAL = /[\v\f\n\r\0#"'\\]/;
 const LETTERS: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r' };
 
 export function splitHaproxyLine(line: string): HaproxyWords {
-  if (!SPECIAL.test(line)) return { words: plainWords(line) };
+  const plain = plainWords(line);
+  if (plain !== undefined) return { words: withOffsets(line, plain) };
   const reading: Reading = { words: [], text: '', start: 0, inWord: false, expands: false, quote: '', quoteStart: 0 };
   let index = 0;
   while (index < line.length) {
@@ -80,16 +81,18 @@ export function splitHaproxyLine(line: string): HaproxyWords {
   return { words: reading.words };
 }
 
-/** Most lines are only words between spaces and tabs. */
-function plainWords(line: string): readonly HaproxyWord[] {
-  const words: HaproxyWord[] = [];
-  let offset = 0;
-  for (let index = 0; index <= line.length; index++) {
-    if (index < line.length && line[index] !== ' ' && line[index] !== '\t') continue;
-    if (index > offset) words.push({ text: line.slice(offset, index), offset, expands: false });
-    offset = index + 1;
-  }
-  return words;
+/** Most lines are only words between spaces and tabs; nothing for the others. */
+export function plainWords(line: string): readonly string[] | undefined {
+  return SPECIAL.test(line) ? undefined : (line.match(/[^ \t]+/g) ?? []);
+}
+
+function withOffsets(line: string, texts: readonly string[]): readonly HaproxyWord[] {
+  let end = 0;
+  return texts.map((text) => {
+    const offset = line.indexOf(text, end);
+    end = offset + text.length;
+    return { text, offset, expands: false };
+  });
 }
 
 /** Words of a value that a user wrote in the spec. Refuses what would not survive being written back. */

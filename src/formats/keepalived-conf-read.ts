@@ -2,11 +2,12 @@
 //
 // The opening brace may stand on the next line and a block may be on one line. Definitions are replaced
 // where they are used; ~SEQ generators and includes stay ordinary lines (`include FILE`). What cannot be read is reported and left out. Manual: keepalived.conf(5)
+import { remembered } from '../lib/remembered.ts';
 import type { Parsed, Place } from './document.ts';
 import type { KeepalivedNode } from './keepalived-conf-write.ts';
 import { substitute } from './keepalived-substitute.ts';
 import { splitKeepalivedLine } from './keepalived-words.ts';
-import type { KeepalivedToken } from './keepalived-words.ts';
+import type { KeepalivedToken, KeepalivedTokens } from './keepalived-words.ts';
 import { Problems, placeIn, textLines, trimmedPart } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
@@ -38,6 +39,8 @@ interface State {
   readonly values: Map<string, string>;
   /** Each is kept once: V8 compares what was a key of an object by its address. */
   readonly keywords: Record<string, string>;
+  /** Blocks repeat many of their lines. */
+  readonly split: (line: string) => KeepalivedTokens;
   readonly top: PlacedNode[];
   readonly open: (Statement & { readonly block: PlacedNode[] })[];
   /** A line whose block may open on the next one. */
@@ -63,6 +66,7 @@ export function parseKeepalivedConf(text: string, file: string): Parsed<Keepaliv
     definitions: [],
     values: new Map(),
     keywords: Object.create(null) as State['keywords'],
+    split: remembered((line: string) => splitKeepalivedLine(line, { keepsNames: true })),
     top: [],
     open: [],
     pending: undefined,
@@ -94,6 +98,10 @@ export function nodesOf(nodes: readonly PlacedNode[], ...words: readonly string[
 }
 
 function readLine(state: State, line: TextLine): void {
+  if (state.continued === undefined && !/[@$\\]/.test(line.text)) {
+    readTokens(state, state.split(line.text), { placeOf: (offset) => placeIn(line, offset), condition: undefined });
+    return;
+  }
   const statement = trimmedPart(line.text);
   if (continueDefinition(state, statement.text)) return;
   const condition = /^@\^?\S*/.exec(statement.text)?.[0];
@@ -115,23 +123,22 @@ function readLine(state: State, line: TextLine): void {
   if (overflow) state.problems.add(placeIn(line, rest.start), 'the definitions used here go in circles');
   let begin = 0;
   for (const part of text.includes('\n') ? text.split('\n') : [text]) {
-    const { tokens, problem } = splitKeepalivedLine(part, { keepsNames: true });
     const base = begin;
     const placeOf = (offset: number): Place => placeIn(line, rest.start + originOf(base + offset));
-    if (problem !== undefined) state.problems.add(placeOf(problem.offset), problem.message);
-    readTokens(state, tokens, { placeOf, condition });
+    readTokens(state, state.split(part), { placeOf, condition });
     begin += part.length + 1;
   }
 }
 
 function readTokens(
   state: State,
-  tokens: readonly KeepalivedToken[],
+  { tokens, problem }: KeepalivedTokens,
   line: { readonly placeOf: (offset: number) => Place; readonly condition: string | undefined },
 ): void {
+  if (problem !== undefined) state.problems.add(line.placeOf(problem.offset), problem.message);
   let words: KeepalivedToken[] = [];
   const statement = (): Statement | undefined => {
-    const [first] = words;
+    const first = words[0];
     if (first === undefined) return undefined;
     const { line: number, column } = line.placeOf(first.offset);
     const wordsAt = words.map(({ offset }) => line.placeOf(offset));

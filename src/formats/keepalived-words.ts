@@ -52,6 +52,7 @@ export function splitKeepalivedLine(line: string, { keepsNames = false } = {}): 
       index += word.length;
     }
   }
+  if (openQuote === undefined && comment === undefined) return { tokens };
   const problem =
     openQuote === undefined ? {} : { problem: { offset: openQuote, message: 'this quote is never closed' } };
   return { tokens, ...problem, ...(comment === undefined ? {} : { comment }) };

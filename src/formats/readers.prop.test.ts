@@ -193,6 +193,8 @@ function places(value: unknown): readonly Place[] {
     const item = stack.pop();
     if (typeof item !== 'object' || item === null) continue;
     if ('line' in item && 'column' in item) found.push({ line: Number(item.line), column: Number(item.column) });
+    // Those of a line of HAProxy are made when asked for.
+    if ('words' in item && !Object.hasOwn(item, 'words')) stack.push(item.words);
     for (const child of Object.values(item)) stack.push(child);
   }
   return found;

@@ -32,17 +32,17 @@ export class Problems {
 export function textLines(text: string, problems: Problems): readonly TextLine[] {
   const marked = text.startsWith('\uFEFF');
   if (marked) problems.add({ line: 1, column: 1 }, 'a byte order mark, which most programs take as text');
+  const hasReturns = text.includes('\r');
   const lines = (marked ? text.slice(1) : text)
     .split('\n')
-    .map((line, index) => ({ text: line.endsWith('\r') ? line.slice(0, -1) : line, number: index + 1 }));
+    .map((line, index) => ({ text: hasReturns && line.endsWith('\r') ? line.slice(0, -1) : line, number: index + 1 }));
   if (text.includes('\0'))
     reportFirst(
       lines,
       { find: '\0', message: 'a NUL byte: programs stop reading the line or the file here' },
       problems,
     );
-  if (text.includes('\r'))
-    reportFirst(lines, { find: '\r', message: 'a carriage return in the middle of a line' }, problems);
+  if (hasReturns) reportFirst(lines, { find: '\r', message: 'a carriage return in the middle of a line' }, problems);
   return lines;
 }
 
@@ -70,9 +70,14 @@ export function trimmedBy(
 ): Part {
   let start = range.from ?? 0;
   let end = range.to ?? line.length;
-  while (start < end && isSpace(line[start] ?? '')) start++;
-  while (end > start && isSpace(line[end - 1] ?? '')) end--;
+  while (start < end && !isVisible(line, start) && isSpace(line[start] ?? '')) start++;
+  while (end > start && !isVisible(line, end - 1) && isSpace(line[end - 1] ?? '')) end--;
   return { text: line.slice(start, end), start };
+}
+
+function isVisible(line: string, at: number): boolean {
+  const code = line.charCodeAt(at);
+  return code > 32 && code < 127;
 }
 
 /** What isspace(3) says in the C locale. */

@@ -3,9 +3,10 @@
 import { escapeMarkup as xml, findingsPage, foldedList, proseMarkup } from '../../lib/markup.ts';
 import { sarifDocument } from '../../lib/sarif.ts';
 import { formatPosition } from '../../model/error.ts';
+import type { AuditFinding } from '../finding.ts';
 import { EFFECTS, severityOf } from '../rule.ts';
 import type { Rule } from '../rule.ts';
-import type { AuditFinding, AuditReport } from '../run.ts';
+import type { AuditReport } from '../run.ts';
 import { adviceOf, countsText, effectsOf, MOST_PLACES } from './terminal.ts';
 
 export function sarifText(report: AuditReport, rules: readonly Rule[], version: string): string {

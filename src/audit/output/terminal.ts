@@ -6,9 +6,10 @@ import { plural } from '../../lib/text.ts';
 import { formatPosition } from '../../model/error.ts';
 import type { Position } from '../../model/error.ts';
 import type { Severity } from '../../model/finding.ts';
+import type { AuditFinding } from '../finding.ts';
 import { EFFECTS } from '../rule.ts';
 import type { Effect } from '../rule.ts';
-import type { AuditFinding, AuditReport } from '../run.ts';
+import type { AuditReport } from '../run.ts';
 
 export interface TextOptions {
   readonly color: boolean;
@@ -25,12 +26,17 @@ export const MOST_PLACES = 5;
 const SEVERITIES: readonly Severity[] = ['critical', 'warning', 'info'];
 
 export function auditText(report: AuditReport, options: TextOptions): string {
-  const groups = effectsOf(report).flatMap((effect) => {
-    const own = report.findings.filter((finding) => finding.effect === effect);
-    return [`${heading(EFFECTS[effect], options.color)}\n`, ...rulesOf(own, options)];
-  });
+  const rules = [...grouped(report.findings, ({ rule }) => rule).values()];
+  const firsts = rules.flatMap(([first]) => first ?? []);
+  const groups = effectsOf({ findings: firsts }).flatMap((effect) => [
+    `${heading(EFFECTS[effect], options.color)}\n`,
+    ...rulesOf(
+      rules.filter(([first]) => first?.effect === effect),
+      options,
+    ),
+  ]);
   return [
-    ...overviewLines(report),
+    ...overviewLines(firsts),
     ...messageLines(options),
     ...groups,
     ...undecidedLines(report, options),
@@ -39,10 +45,9 @@ export function auditText(report: AuditReport, options: TextOptions): string {
 }
 
 /** A paragraph takes a quarter of a screen: what stands in the fifth is not to be overlooked. */
-function overviewLines({ findings }: AuditReport): readonly string[] {
-  const serious = findings.filter(({ severity }) => severity !== 'info');
-  const firsts = [...grouped(serious, ({ rule }) => rule).values()].flatMap(([first]) => first ?? []);
-  return overview(firsts.map(({ rule, severity, title, message }) => `${rule} ${severity}: ${title}: ${message}`));
+function overviewLines(firsts: readonly AuditFinding[]): readonly string[] {
+  const serious = firsts.filter(({ severity }) => severity !== 'info');
+  return overview(serious.map(({ rule, severity, title, message }) => `${rule} ${severity}: ${title}: ${message}`));
 }
 
 function messageLines({ messages = [] }: TextOptions): readonly string[] {
@@ -55,7 +60,7 @@ function messageLines({ messages = [] }: TextOptions): readonly string[] {
 }
 
 /** What happens to users, the group with the most severe finding first: findings are in that order already. */
-export function effectsOf({ findings }: AuditReport): readonly Effect[] {
+export function effectsOf({ findings }: Pick<AuditReport, 'findings'>): readonly Effect[] {
   return [...new Set(findings.map(({ effect }) => effect))];
 }
 
@@ -70,17 +75,15 @@ export function countsText({ findings }: AuditReport): string {
 }
 
 /** One rule with all its places: a site with three hosts has most faults three times. */
-function rulesOf(findings: readonly AuditFinding[], options: TextOptions): readonly string[] {
-  const rules = [...new Set(findings.map(({ rule }) => rule))];
-  return rules.map((rule) => {
-    const own = findings.filter((finding) => finding.rule === rule);
+function rulesOf(rules: readonly (readonly AuditFinding[])[], options: TextOptions): readonly string[] {
+  return rules.map((own) => {
     const [first] = own;
     if (first === undefined) return '';
     const severity = options.color ? `\u001B[${COLORS[first.severity]}m${first.severity}\u001B[0m` : first.severity;
     const shown = options.verbose || own.length <= MOST_PLACES + 1 ? own : own.slice(0, MOST_PLACES);
     const more = own.length - shown.length;
     return [
-      `  ${rule} ${severity}: ${first.title}`,
+      `  ${first.rule} ${severity}: ${first.title}`,
       ...shown.map(({ at, message }) => `    ${formatPosition(at)}: ${message}`),
       ...(more === 0 ? [] : [`    and ${more} more places (--verbose)`]),
       `    effect: ${first.impact.slice(3)}`,

@@ -13,12 +13,12 @@ export interface Entry {
   readonly word: string;
   readonly sections: readonly string[];
   /** The first release that has it; absent: older than the list. */
-  readonly since?: string;
+  readonly since?: string | undefined;
   /** The first release without it. */
-  readonly gone?: string;
+  readonly gone?: string | undefined;
   /** `option` or `section/option`: its name now. */
-  readonly instead?: string;
-  readonly values?: string;
+  readonly instead?: string | undefined;
+  readonly values?: string | undefined;
 }
 
 const ENTRY =
@@ -81,17 +81,13 @@ function read(text: string): ReadonlyMap<string, readonly Entry[]> {
       continue;
     }
     for (const each of line.split(' ')) {
-      const { word, ...more } = ENTRY.exec(each)?.groups ?? {};
+      const { word, instead, values, since, gone } = ENTRY.exec(each)?.groups ?? {};
       if (word === undefined) continue;
-      const entry = { word, sections, ...defined(more) };
+      const entry = { word, sections, instead, values, since, gone };
       const known = found.get(word);
       if (known === undefined) found.set(word, [entry]);
       else known.push(entry);
     }
   }
   return found;
-}
-
-function defined(groups: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(groups).filter((pair): pair is [string, string] => pair[1] !== undefined));
 }

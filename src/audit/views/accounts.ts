@@ -1,5 +1,6 @@
 // Who logs in with which password, over all files of services: Keystone's users, those of RabbitMQ and of the databases.
 import type { Option } from '../../formats/document.ts';
+import { flatMapped } from '../../lib/flat-mapped.ts';
 import type { AuditFile, Estate } from '../estate.ts';
 import { iniOption } from '../estate.ts';
 
@@ -52,7 +53,7 @@ function ofKeystone(file: AuditFile<'oslo'>): readonly LogIn[] {
 
 function ofUrls(file: AuditFile<'oslo'>): readonly LogIn[] {
   return file.document.sections.flatMap(({ options }) =>
-    options.flatMap((option) => {
+    flatMapped(options, (option) => {
       const found = /^(?<scheme>rabbit|mysql)(?:\+\w+)?:\/\/(?<user>[^:@/]+):(?<password>[^@/]*)@/.exec(option.value)?.groups; // prettier-ignore
       if (found === undefined) return [];
       const { scheme, user = '', password = '' } = found;

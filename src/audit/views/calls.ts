@@ -1,6 +1,7 @@
 // Whom services ask: every address with a port in their files, and where the floating addresses are that lead there.
 import type { Option } from '../../formats/document.ts';
 import { linesOf } from '../../formats/haproxy-cfg-read.ts';
+import { flatMapped } from '../../lib/flat-mapped.ts';
 import { grouped } from '../../lib/grouped.ts';
 import type { AuditFile, Estate } from '../estate.ts';
 import { iniOption } from '../estate.ts';
@@ -32,7 +33,7 @@ export function calls(estate: Estate): readonly Call[] {
 
 function allCalls(estate: Estate): readonly Call[] {
   return estate.of('oslo').flatMap((file) => [
-    ...file.document.sections.flatMap(({ options }) => options.flatMap((option) => byUrl(file, option))),
+    ...file.document.sections.flatMap(({ options }) => flatMapped(options, (option) => byUrl(file, option))),
     ...byParts(file),
   ]).map((call) => ({ ...call, host: resolved(estate, call) })); // prettier-ignore
 }

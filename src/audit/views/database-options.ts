@@ -1,6 +1,7 @@
 // Every option of the database server's files with what the servers themselves know of it.
 import type { Option } from '../../formats/document.ts';
 import { mariadbName } from '../../formats/overrides.ts';
+import { flatMapped } from '../../lib/flat-mapped.ts';
 import { editDistance, nearestAmong } from '../../lib/nearest.ts';
 import { remembered } from '../../lib/remembered.ts';
 import type { AuditFile, Estate } from '../estate.ts';
@@ -36,10 +37,11 @@ export function databaseOptions(estate: Estate): readonly DatabaseOption[] {
 
 function allOptions(estate: Estate): readonly DatabaseOption[] {
   const judge = judging();
-  return estate.of('mycnf').flatMap((file) =>
-    file.document.sections
-      .filter(({ name }) => SERVER.test(name))
-      .flatMap(({ options }) => options)
+  return flatMapped(estate.of('mycnf'), (file) =>
+    flatMapped(
+      file.document.sections.filter(({ name }) => SERVER.test(name)),
+      ({ options }) => options,
+    )
       .filter(({ line }) => !isCommand(file, line))
       .map((option) => ({ file, option, ...judge(mariadbName(option.key)) })),
   );
@@ -51,7 +53,7 @@ type Verdict = Pick<DatabaseOption, 'listed' | 'unknown' | 'meant' | 'misspelt'>
 function judging(): (name: string) => Verdict {
   const gone = new Set(GONE.map(([key]) => key));
   const words = DATABASES.words().map((word) => word.toLowerCase());
-  const near = nearestAmong(words);
+  const near = nearestAmong(words, MOST_EDITS);
   // The servers take the beginning of a name for the name.
   const beginnings = remembered((length: number) => new Set(words.map((word) => word.slice(0, length))));
   const isKnown = (name: string) => gone.has(name) || beginnings(name.length).has(name);

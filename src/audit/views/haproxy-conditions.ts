@@ -44,13 +44,9 @@ export function methodOf(comparison: readonly string[]): string {
 }
 
 /** The lines of its defaults, then those of its section. */
-export function inForce(
-  { file, section }: Statement,
-  keyword: string,
-  ...more: readonly string[]
-): readonly HaproxyLine[] {
-  let lines = linesOf(section, keyword, ...more);
-  for (const base of basesOf(section, file.view(bases))) lines = [...linesOf(base, keyword, ...more), ...lines];
+export function inForce({ file, section }: Statement, keyword: string, next?: string): readonly HaproxyLine[] {
+  let lines = linesOf(section, keyword, next);
+  for (const base of basesOf(section, file.view(bases))) lines = [...linesOf(base, keyword, next), ...lines];
   return lines;
 }
 

@@ -1,32 +1,72 @@
 // The lines of HAProxy's files by their keyword, as plain words, for rules that judge what stands behind the keyword.
 // Lines that only the environment or a template completes are left out: nothing can be said of their words.
 import type { HaproxyLine, HaproxyReadSection } from '../../formats/haproxy-cfg-read.ts';
+import { expands } from '../../formats/haproxy-cfg-read.ts';
+import { flatMapped } from '../../lib/flat-mapped.ts';
 import { grouped } from '../../lib/grouped.ts';
+import { remembered } from '../../lib/remembered.ts';
 import type { AuditFile, Estate } from '../estate.ts';
 import { hit } from '../rule.ts';
 import type { Hit } from '../rule.ts';
 import type { Proxy } from './proxies.ts';
 
-export interface Statement {
+/** What is the same wherever a file repeats a line in sections of one kind. */
+export interface Wording {
   readonly file: AuditFile<'haproxy'>;
+  readonly section: Pick<HaproxyReadSection, 'keyword'>;
+  readonly words: readonly string[];
+}
+
+export interface Statement extends Wording {
   readonly section: HaproxyReadSection;
   readonly line: HaproxyLine;
-  readonly words: readonly string[];
+}
+
+/** The first statement of a wording, with those that repeat it. */
+interface Repeated extends Statement {
+  copies: Statement[] | undefined;
 }
 
 /** The number of the word that is wrong, and what is wrong with it. */
 export type Fault = readonly [index: number, message: string];
 
-const NONE: readonly Statement[] = [];
+const NONE: readonly never[] = [];
 const JUDGED: ReadonlySet<string> = new Set(['global', 'defaults', 'frontend', 'backend', 'listen']);
 const OPEN = /\{\{|\{%|^<[^<>]*>|^<[A-Za-z%]|^\.\.\.|^\$/;
 /** Also an escape or quotes may make one of these words. */
 const SIGN_OF_OPEN = /\{[{%]|[<$\\'"]|\.\.\./;
 
 export function statements(estate: Estate, ...keywords: readonly string[]): readonly Statement[] {
-  const all = estate.view(byKeyword);
+  return chosen(estate.view(byKeyword), keywords);
+}
+
+function chosen<T>(all: ReadonlyMap<string, readonly T[]>, keywords: readonly string[]): readonly T[] {
   const found = keywords.map((keyword) => all.get(keyword)).filter((each) => each !== undefined);
-  return found.length > 1 ? NONE.concat(...found) : (found[0] ?? NONE);
+  return found.length > 1 ? (NONE as readonly T[]).concat(...found) : (found[0] ?? NONE);
+}
+
+/** The statements whose wording passes the test, which is asked once for each. Copies follow their first. */
+export function worded(
+  estate: Estate,
+  keywords: readonly string[],
+  test: (wording: Wording) => boolean,
+): readonly Statement[] {
+  return flatMapped(chosen(estate.view(wordings), keywords).filter(test), (first) => [
+    first,
+    ...(first.copies ?? NONE),
+  ]);
+}
+
+/** `faults` for a judge that needs only the wording. */
+export function wordFaults(
+  estate: Estate,
+  keywords: readonly string[],
+  judge: (wording: Wording) => Fault | undefined,
+): readonly Hit[] {
+  return faults(
+    worded(estate, keywords, (each) => judge(each) !== undefined),
+    judge,
+  );
 }
 
 /** One finding for each statement in which `judge` sees a fault. */
@@ -79,18 +119,40 @@ function sectionsByKeyword({ document }: Proxy['file']): ReadonlyMap<string, rea
 }
 
 function byKeyword(estate: Estate): ReadonlyMap<string, readonly Statement[]> {
+  return grouped(
+    flatMapped(estate.of('haproxy'), (file) => file.view(read).all),
+    ({ line }) => line.keyword,
+  );
+}
+
+function wordings(estate: Estate): ReadonlyMap<string, readonly Repeated[]> {
+  return grouped(
+    flatMapped(estate.of('haproxy'), (file) => file.view(read).firsts),
+    ({ line }) => line.keyword,
+  );
+}
+
+function read(file: Proxy['file']) {
   const all: Statement[] = [];
-  for (const file of estate.of('haproxy')) {
-    const mayBeOpen = SIGN_OF_OPEN.test(file.text);
-    for (const section of file.document.sections.filter(({ keyword }) => JUDGED.has(keyword))) {
-      for (const line of section.lines) {
-        if (
-          line.modifier === undefined &&
-          !(mayBeOpen && line.words.some(({ text, expands }) => expands || OPEN.test(text)))
-        )
-          all.push({ file, section, line, words: texts(line) });
-      }
+  const firsts: Repeated[] = [];
+  const mayBeOpen = SIGN_OF_OPEN.test(file.text);
+  const knownIn = remembered((_kind: string) => new Map<number, Repeated>());
+  for (const section of file.document.sections.filter(({ keyword }) => JUDGED.has(keyword))) {
+    const known = knownIn(section.keyword);
+    for (const line of section.lines) {
+      if (line.modifier !== undefined || (mayBeOpen && isOpen(line))) continue;
+      const statement = { file, section, line, words: line.texts, copies: undefined };
+      const first = known.get(line.original);
+      all.push(statement);
+      if (first === undefined) {
+        known.set(line.original, statement);
+        firsts.push(statement);
+      } else (first.copies ??= []).push(statement);
     }
   }
-  return grouped(all, ({ line }) => line.keyword);
+  return { all, firsts };
+}
+
+function isOpen(line: HaproxyLine): boolean {
+  return line.texts.some((text, index) => OPEN.test(text) || expands(line, index));
 }

@@ -1,7 +1,9 @@
 // What the rules about the words of HAProxy's lines share: reading options with their values, and doubt about pastes.
+import type { Estate } from '../estate.ts';
 import { hit } from '../rule.ts';
 import type { Hit } from '../rule.ts';
-import type { Fault, Statement } from './haproxy-statements.ts';
+import type { Fault, Statement, Wording } from './haproxy-statements.ts';
+import { worded } from './haproxy-statements.ts';
 
 interface Options {
   readonly from: number;
@@ -62,4 +64,16 @@ export function walk(words: readonly string[], { from, known, name, takesConditi
     index += count;
   }
   return undefined;
+}
+
+/** `refusals` for a judge that needs only the wording. */
+export function wordRefusals(
+  estate: Estate,
+  keywords: readonly string[],
+  judge: (wording: Wording) => Fault | undefined,
+): readonly Hit[] {
+  return refusals(
+    worded(estate, keywords, (each) => judge(each) !== undefined),
+    judge,
+  );
 }

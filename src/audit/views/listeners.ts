@@ -2,7 +2,7 @@
 import { listenOption } from '../../formats/memcached-conf-read.ts';
 import type { Place } from '../../formats/document.ts';
 import { deepStatementsOf } from '../../formats/brace-conf-read.ts';
-import { linesOf } from '../../formats/haproxy-cfg-read.ts';
+import { expands, linesOf } from '../../formats/haproxy-cfg-read.ts';
 import type { HaproxyLine } from '../../formats/haproxy-cfg-read.ts';
 import { flatMapped } from '../../lib/flat-mapped.ts';
 import { grouped } from '../../lib/grouped.ts';
@@ -63,8 +63,8 @@ function boundByHost(estate: Estate): ReadonlyMap<string | undefined, ReadonlySe
 function bindsOf(proxy: Proxy): readonly Bind[] {
   const binds: Bind[] = [];
   for (const line of bindLines(proxy)) {
-    const [, target] = line.words;
-    for (const text of target === undefined || target.expands ? [] : target.text.split(',')) {
+    const target = line.texts[1];
+    for (const text of target === undefined || expands(line, 1) ? [] : target.split(',')) {
       const found = addressOf(text);
       if (found !== undefined) binds.push({ address: found.address, port: found.port, proxy, line });
     }
@@ -75,13 +75,14 @@ function bindsOf(proxy: Proxy): readonly Bind[] {
 /** Old releases took an address behind the name of a section: it is given as the bind line that it stands for. */
 export function bindLines({ section }: Proxy): readonly HaproxyLine[] {
   const lines = linesOf(section, 'bind');
-  const [head] = section.arguments;
+  const head = section.arguments[0];
   if (head?.text.includes(':') !== true) return lines;
   const { line, column } = head;
   return [
     {
       line,
       column,
+      original: line,
       keyword: 'bind',
       conditional: section.conditional,
       words: [{ ...head, text: 'bind' }, head],

@@ -1,5 +1,6 @@
 // Names in constraints, groups and clones that the text does not define. In an excerpt only those count that are nearly
 // a name which it does define; bundles, tags and templates are not read.
+import { flatMapped } from '../../lib/flat-mapped.ts';
 import { isWithinEdits } from '../../lib/nearest.ts';
 import type { AuditFile } from '../estate.ts';
 import { hit } from '../rule.ts';
@@ -12,8 +13,9 @@ const LONGEST = 80;
 
 export function undefinedNames(file: AuditFile<'pacemaker'>): readonly Hit[] {
   const { resources, constraints, containers } = file.document;
-  const known = new Set([...resources.flatMap(namesOf), ...(containers ?? []).map(({ id }) => id)]);
+  const known = new Set([...flatMapped(resources, namesOf), ...(containers ?? []).map(({ id }) => id)]);
   const users = [...constraints, ...(containers ?? [])];
+  if (users.every((user) => user.resources.every((name) => known.has(name)))) return [];
   const named = new Set(users.flatMap((each) => each.resources));
   const same = new Map([...known].map((name) => [bare(name), name]));
   // What is named rightly elsewhere is a resource of its own, and the lost one its fellow.

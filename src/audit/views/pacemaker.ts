@@ -1,6 +1,7 @@
 // Pacemaker as rules see it: the names by which constraints mean a resource, and whether a text is the whole cluster.
 import type { Option } from '../../formats/document.ts';
 import type { PacemakerResource } from '../../formats/pacemaker-document.ts';
+import { flatMapped } from '../../lib/flat-mapped.ts';
 import { grouped } from '../../lib/grouped.ts';
 import type { AuditFile, Estate } from '../estate.ts';
 import { lastOption } from '../estate.ts';
@@ -10,6 +11,7 @@ import { hasGaps } from './gaps.ts';
 
 /** Its own, that of its group and that of its clone. */
 export function namesOf({ id, group, clone }: PacemakerResource): readonly string[] {
+  if (group === undefined && clone === undefined) return [id];
   return [id, group, clone?.id].filter((name) => name !== undefined);
 }
 
@@ -26,6 +28,13 @@ export function showsConstraints(file: AuditFile<'pacemaker'>): boolean {
 
 export function eachCluster(estate: Estate, check: (file: AuditFile<'pacemaker'>) => readonly Hit[]): readonly Hit[] {
   return estate.view(clusterFiles).flatMap(check);
+}
+
+export function eachResource(
+  estate: Estate,
+  check: (file: AuditFile<'pacemaker'>, resource: PacemakerResource) => readonly Hit[],
+): readonly Hit[] {
+  return eachCluster(estate, (file) => flatMapped(file.document.resources, (one) => check(file, one)));
 }
 
 /** '' when the resource does not have it. */

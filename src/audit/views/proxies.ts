@@ -2,7 +2,6 @@
 import { basesOf, inheritance, linesOf } from '../../formats/haproxy-cfg-read.ts';
 import type { HaproxyLine, HaproxyReadSection } from '../../formats/haproxy-cfg-read.ts';
 import { flatMapped } from '../../lib/flat-mapped.ts';
-import { grouped } from '../../lib/grouped.ts';
 import { remembered, rememberedFor } from '../../lib/remembered.ts';
 import { CUT_OFF, showsServers } from '../balancer-fragments.ts';
 import type { AuditFile, Estate } from '../estate.ts';
@@ -96,13 +95,11 @@ function sectionsByWord(estate: Estate): ReadonlyMap<string, readonly number[]> 
 
 function heirsOfDefaults(estate: Estate): readonly (readonly [base: number, heirs: readonly number[]])[] {
   const all = estate.view(allProxies);
-  const heirs = grouped(
-    flatMapped(all, ({ bases, number }) => bases.map((base) => ({ base, number }))),
-    ({ base }) => base,
-  );
+  const heirsOf = remembered((_base: HaproxyReadSection): number[] => []);
+  for (const { bases, number } of all) for (const base of bases) heirsOf(base).push(number);
   return all
     .filter(({ section }) => section.keyword === 'defaults')
-    .map(({ section, number }) => [number, (heirs.get(section) ?? []).map((heir) => heir.number)]);
+    .map(({ section, number }) => [number, heirsOf(section)]);
 }
 
 /** Rules ask for the same few kinds again and again. */
@@ -110,6 +107,7 @@ function selections(): Map<string, readonly Proxy[]> {
   return new Map();
 }
 
+const NOTHING: Proxy['serves'] = { api: false, galera: false, rabbit: false, memcached: false };
 const HEADS: ReadonlySet<string> = new Set(['global', 'defaults']);
 
 function allProxies(estate: Estate): readonly Proxy[] {
@@ -144,8 +142,7 @@ function proxyOf({
 }: Omit<Proxy, 'name' | 'defaults' | 'mode' | 'servers' | 'serves'>): Proxy {
   const servers: Server[] = [];
   const name = section.name ?? '';
-  const serves = { api: false, galera: false, rabbit: false, memcached: false };
-  const mode = effective({ section, bases }, 'mode').at(-1)?.words[1]?.text === 'http' ? 'http' : 'tcp';
+  const mode = effective({ section, bases }, 'mode').at(-1)?.texts[1] === 'http' ? 'http' : 'tcp';
   const proxy: Proxy = {
     number,
     file,
@@ -157,10 +154,10 @@ function proxyOf({
     name,
     mode,
     servers,
-    serves,
+    serves: NOTHING,
   };
   for (const server of readServers(proxy)) servers.push(server);
-  return Object.assign(proxy, { serves: servedBy(proxy) });
+  return servers.length === 0 ? proxy : Object.assign(proxy, { serves: servedBy(proxy) });
 }
 
 /** Deployers write a file for each service beside haproxy.cfg; HAProxy reads them as one, defaults first. */
@@ -181,10 +178,11 @@ function processOf(path: string, whole: boolean): string {
 export function effective(
   proxy: Pick<Proxy, 'section' | 'bases'>,
   keyword: string,
-  ...more: readonly string[]
+  next?: string,
 ): readonly HaproxyLine[] {
-  let lines = linesOf(proxy.section, keyword, ...more);
-  for (const base of proxy.bases) if (lines.length === 0) lines = linesOf(base, keyword, ...more);
+  let lines = linesOf(proxy.section, keyword, next);
+  if (lines.length > 0 || proxy.bases.length === 0) return lines;
+  for (const base of proxy.bases) if (lines.length === 0) lines = linesOf(base, keyword, next);
   return lines;
 }
 
@@ -199,8 +197,8 @@ export function isOn(proxy: Proxy, option: string): boolean {
 
 const CHECKS = ['httpchk', 'tcp-check', 'ssl-hello-chk', 'smtpchk', 'mysql-check', 'pgsql-check', 'redis-check', 'ldap-check', 'spop-check', 'external-check']; // prettier-ignore
 
-export function isKindOfCheck({ keyword, words }: HaproxyLine): boolean {
-  return keyword === 'option' && CHECKS.includes(words[1]?.text ?? '');
+export function isKindOfCheck({ keyword, texts }: HaproxyLine): boolean {
+  return keyword === 'option' && CHECKS.includes(texts[1] ?? '');
 }
 
 /** A proxy has one kind of check: the last one that is written. */
@@ -276,12 +274,13 @@ export function parameter({ words }: Server, name: string): string | undefined {
   return words.includes(name) ? words[words.lastIndexOf(name) + 1] : undefined;
 }
 
+const UNITS = new Map(Object.entries({ us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }));
+
 /** A time of HAProxy in milliseconds (the unit without one). */
 export function milliseconds(text: string | undefined): number | undefined {
   const match = text === undefined ? null : /^(\d+)(us|ms|s|m|h|d)?$/.exec(text);
   if (match === null) return undefined;
-  const units = { us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-  return Number(match[1]) * units[(match[2] ?? 'ms') as keyof typeof units];
+  return Number(match[1]) * (UNITS.get(match[2] ?? 'ms') ?? 1);
 }
 
 /** Where clients of this section's servers come in: itself, or the frontends that send to it. */
@@ -298,7 +297,7 @@ function allEntrances(estate: Estate): readonly (readonly Proxy[] | undefined)[]
   return estate.view(allProxies).map((proxy) => {
     const { file, name, section } = proxy;
     if (section.keyword === 'listen') return [proxy];
-    const found = sending.get(`${file.host ?? ''}\0${name}`);
+    const found = sending(file.host).get(name);
     if (found === undefined || found.length < MOST_NAMESAKES) return found;
     const earlier = counts(file).get(name) ?? 0;
     counts(file).set(name, earlier + 1);
@@ -307,19 +306,21 @@ function allEntrances(estate: Estate): readonly (readonly Proxy[] | undefined)[]
 }
 
 /** By host and name of the backend. */
-function senders(estate: Estate): ReadonlyMap<string, readonly Proxy[]> {
-  const found = new Map<string, Set<Proxy>>();
-  for (const proxy of proxies(estate, ['frontend', 'listen'])) {
-    for (const { words } of [...effective(proxy, 'default_backend'), ...effective(proxy, 'use_backend')]) {
-      const key = `${proxy.file.host ?? ''}\0${words[1]?.text ?? ''}`;
-      found.set(key, (found.get(key) ?? new Set()).add(proxy));
+function senders(estate: Estate): (host: string | undefined) => ReadonlyMap<string, readonly Proxy[]> {
+  const onHost = remembered((_host: string | undefined) => new Map<string, Proxy[]>());
+  for (const proxy of proxies(estate, ['frontend', 'listen'], 'default_backend', 'use_backend')) {
+    const found = onHost(proxy.file.host);
+    for (const { texts } of effective(proxy, 'default_backend').concat(effective(proxy, 'use_backend'))) {
+      const known = found.get(texts[1] ?? '');
+      if (known === undefined) found.set(texts[1] ?? '', [proxy]);
+      else if (known.at(-1) !== proxy) known.push(proxy);
     }
   }
-  return new Map([...found].map(([key, own]) => [key, [...own]]));
+  return onHost;
 }
 
 export function timeout(proxy: Proxy, name: string): number | undefined {
-  return milliseconds(effective(proxy, 'timeout', name).at(-1)?.words[2]?.text);
+  return milliseconds(effective(proxy, 'timeout', name).at(-1)?.texts[2]);
 }
 
 const WEB_PORTS = [80, 443, 8080, 15672];
@@ -329,7 +330,7 @@ const API_PORTS = [
 
 function servedBy({ servers, name }: Proxy): Proxy['serves'] {
   const onPorts = (wanted: readonly number[]): boolean => servers.some(({ port }) => port !== undefined && wanted.includes(port)); // prettier-ignore
-  const isNamed = (pattern: RegExp): boolean => servers.length > 0 && pattern.test(name) && !onPorts(WEB_PORTS);
+  const isNamed = (pattern: RegExp): boolean => pattern.test(name) && !onPorts(WEB_PORTS);
   return {
     api: onPorts(API_PORTS),
     galera: onPorts([3306]) || isNamed(/^(?!.*admin).*(?:galera|mysql|mariadb|percona)/i),

@@ -1,6 +1,8 @@
 // The settings of rabbitmq.conf against what the releases of RabbitMQ know. Settings of plug-ins are left out.
 import type { Option } from '../../formats/document.ts';
+import { flatMapped } from '../../lib/flat-mapped.ts';
 import { isWithinEdits, nearestAmong } from '../../lib/nearest.ts';
+import { firstMatching } from '../../lib/patterns.ts';
 import type { AuditFile, Estate } from '../estate.ts';
 import { RABBITMQ } from '../releases/rabbitmq.ts';
 import type { Entry } from '../releases/vocabulary.ts';
@@ -33,14 +35,16 @@ export function coreOptions(estate: Estate): readonly RabbitOption[] {
 const MOST_EDITS = 2;
 
 function allOptions(estate: Estate): readonly RabbitOption[] {
+  if (estate.of('rabbitmq').length === 0) return [];
   // The narrowest first: it may be of an older release than a wider one.
   const patterns = RABBITMQ.words().filter((word) => word.includes('*')).toSorted((a, b) => b.length - a.length).map((word) => ({ word, pattern: patternOf(word) })); // prettier-ignore
-  const near = nearestAmong(RABBITMQ.words());
-  return estate.of('rabbitmq').flatMap((file) =>
+  const near = nearestAmong(RABBITMQ.words(), MOST_EDITS);
+  const fitting = firstMatching(patterns, ({ pattern }) => pattern);
+  return flatMapped(estate.of('rabbitmq'), (file) =>
     file.document.options
       .filter(({ key }) => !UNLISTED.test(key) || DOT_MISSING.test(key))
       .map((option) => {
-        const word = RABBITMQ.entries(option.key).length > 0 ? option.key : patterns.find(({ pattern }) => pattern.test(option.key))?.word; // prettier-ignore
+        const word = RABBITMQ.entries(option.key).length > 0 ? option.key : fitting(option.key)?.word; // prettier-ignore
         const entry = word === undefined ? undefined : RABBITMQ.find('*', word);
         if (entry !== undefined) return { file, option, entry };
         const meant = near(option.key);

@@ -2,6 +2,9 @@
 import type { Option } from '../../formats/document.ts';
 import { erlangText } from '../../formats/erlang-terms-read.ts';
 import type { ErlangTerm } from '../../formats/erlang-terms-read.ts';
+import { flatMapped } from '../../lib/flat-mapped.ts';
+import { grouped } from '../../lib/grouped.ts';
+import { beginningOf } from '../../lib/patterns.ts';
 import { rememberedFor } from '../../lib/remembered.ts';
 import type { AuditFile, Estate, HostFacts } from '../estate.ts';
 import { hit } from '../rule.ts';
@@ -13,17 +16,37 @@ export interface Setting extends Option {
 
 /** The last line of each key counts. */
 export function settings(host: HostFacts, keys: RegExp): readonly Setting[] {
-  return inForce(host).filter(({ key }) => keys.test(key));
+  const beginning = beginningOf(keys).slice(0, INITIALS);
+  const all = beginning.length < INITIALS ? inForce(host) : (byInitials(host).get(beginning) ?? []);
+  return all.filter(({ key }) => keys.test(key));
 }
 
+/** Rules ask with a hundred patterns. */
+const INITIALS = 3;
+const byInitials = rememberedFor((host: HostFacts) => grouped(inForce(host), ({ key }) => key.slice(0, INITIALS)));
+
 const inForce = rememberedFor((host: HostFacts): readonly Setting[] => {
-  const all = host.of('rabbitmq').flatMap((file) => lastLines(file).map((option) => ({ file, ...option })));
-  return [...new Map(all.map((each) => [each.key, each])).values()];
+  const files = host.of('rabbitmq');
+  const all = flatMapped(files, (file) =>
+    lastLines(file).map(({ key, value, valueAt, line, column }) => ({ file, key, value, valueAt, line, column })),
+  );
+  return files.length === 1 ? all : [...lastByKey(all).values()];
 });
 
 /** The lines whose value RabbitMQ looks at: of a key that is there twice, the last. */
-export function lastLines({ document }: AuditFile<'rabbitmq'>): readonly Option[] {
-  return [...new Map(document.options.map((option) => [option.key, option])).values()];
+export const lastLines = rememberedFor((file: AuditFile<'rabbitmq'>): readonly Option[] => [
+  ...file.view(linesByKey).values(),
+]);
+
+/** The same by their keys. For `file.view`. */
+export function linesByKey({ document }: AuditFile<'rabbitmq'>): ReadonlyMap<string, Option> {
+  return lastByKey(document.options);
+}
+
+function lastByKey<T extends Option>(all: readonly T[]): ReadonlyMap<string, T> {
+  const found = new Map<string, T>();
+  for (const each of all) found.set(each.key, each);
+  return found;
 }
 
 export function told(faults: readonly (readonly [Setting | undefined, string])[]): readonly Hit[] {

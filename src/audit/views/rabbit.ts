@@ -5,6 +5,7 @@ import { jsonItems, jsonMember, jsonText } from '../../formats/json-read.ts';
 import type { JsonNode } from '../../formats/json-read.ts';
 import type { AuditFile, Estate, HostFacts } from '../estate.ts';
 import { iniOption } from '../estate.ts';
+import { linesByKey } from './rabbit-settings.ts';
 
 export interface RabbitSetting extends Place {
   readonly file: AuditFile;
@@ -14,7 +15,7 @@ export interface RabbitSetting extends Place {
 /** A setting of the `rabbit` application: rabbitmq.conf wins over the classic file, advanced.config over both. */
 export function rabbitSetting(host: HostFacts, key: string): RabbitSetting | undefined {
   const flat = host.of('rabbitmq').flatMap((file) => {
-    const option = file.document.options.findLast((each) => each.key === key);
+    const option = file.view(linesByKey).get(key);
     return option === undefined ? [] : [{ file, value: option.value, line: option.line, column: option.column }];
   });
   const terms = host.of('erlang').flatMap((file) => {

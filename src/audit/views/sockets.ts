@@ -22,8 +22,8 @@ const SOCKET = /^(?:(?:stream\+)?(?:ipv|tcp|mptcp)([46])?@|ip@)?([^@/]*):(\d+)(?
 export function socketsOf(proxy: Proxy): readonly Socket[] {
   const sockets: Socket[] = [];
   for (const line of bindLines(proxy)) {
-    for (const text of (line.words[1]?.text ?? '').split(',')) {
-      const [, family, host, first, last = first] = SOCKET.exec(text) ?? [];
+    for (const text of (line.texts[1] ?? '').split(',')) {
+      const { 1: family, 2: host, 3: first, 4: last = first } = SOCKET.exec(text) ?? [];
       if (host === undefined) continue;
       sockets.push({ proxy, line, text, address: spelling(host, family), first: Number(first), last: Number(last) });
     }

@@ -1,7 +1,6 @@
 // Words that stand where HAProxy and Keepalived read keywords, and that are none there: what was probably meant, or
 // where they belong. One look for all rules about such words.
 import type { Place } from '../../formats/document.ts';
-import type { HaproxyLine } from '../../formats/haproxy-cfg-read.ts';
 import type { PlacedNode } from '../../formats/keepalived-conf-read.ts';
 import { editDistance, nearestAmong } from '../../lib/nearest.ts';
 import { remembered } from '../../lib/remembered.ts';
@@ -41,33 +40,30 @@ function inHaproxy(file: AuditFile<'haproxy'>): readonly Stranger[] {
   const all: Stranger[] = [];
   for (const { keyword: section, lines } of file.document.sections) {
     for (const line of PROXIES.has(section) || section === 'global' ? lines : []) {
-      const { name, next, place } = keywordOf(line, section);
-      const found = judge(section, name, next);
-      if (found !== undefined) all.push({ file, place: placeOf(place), word: name.replace('/', ' '), section, ...found }); // prettier-ignore
+      const { keyword, texts } = line;
+      const first = line.modifier === undefined ? 0 : 1;
+      const at = section !== 'global' && FAMILIES.has(keyword) && texts.length > first + 1 ? first + 1 : first;
+      const name = at === first ? keyword : `${keyword}/${texts[at] ?? ''}`;
+      const found = judge(section, name, texts[at + 1] ?? '');
+      if (found !== undefined) all.push({ file, place: placeOf(line.words[at] ?? line), word: name.replace('/', ' '), section, ...found }); // prettier-ignore
     }
   }
   return all;
 }
 
-function keywordOf(line: HaproxyLine, section: string): { name: string; next: string; place: Place } {
-  const { 0: first, 1: second, 2: third } = line.modifier === undefined ? line.words : line.words.slice(1);
-  const word = line.keyword;
-  const next = second?.text ?? '';
-  const whole = { name: word, next, place: first ?? line };
-  if (section === 'global' || !FAMILIES.has(word) || second === undefined) return whole;
-  return { name: `${word}/${next}`, next: third?.text ?? '', place: second };
-}
-
 function inKeepalived(file: AuditFile<'keepalived'>): readonly Stranger[] {
   const judge = judging(KEEPALIVED);
-  const look = (nodes: readonly PlacedNode[], section: string): readonly Stranger[] =>
-    nodes.flatMap((node) => {
-      const [word = '', next = ''] = node.words;
-      const found = word.startsWith('include') ? undefined : judge(section, word, next);
-      const own = found === undefined ? [] : [{ file, place: placeOf(node), word, section, ...found }];
-      return [...own, ...(node.block !== undefined && KEEPALIVED.hasSection(word) ? look(node.block, word) : [])];
-    });
-  return look(file.document.nodes, 'top');
+  const all: Stranger[] = [];
+  const look = (nodes: readonly PlacedNode[], section: string): void => {
+    for (const node of nodes) {
+      const word = node.keyword;
+      const found = word.startsWith('include') ? undefined : judge(section, word, node.words[1] ?? '');
+      if (found !== undefined) all.push({ file, place: placeOf(node), word, section, ...found });
+      if (node.block !== undefined && KEEPALIVED.hasSection(word)) look(node.block, word);
+    }
+  };
+  look(file.document.nodes, 'top');
+  return all;
 }
 
 interface Written {
@@ -82,7 +78,10 @@ type Verdict = Pick<Stranger, 'kind' | 'meant'>;
 function judging(vocabulary: Vocabulary) {
   const known = new Map<string, Verdict | undefined>();
   const guesses = remembered((section: string) =>
-    nearestAmong(vocabulary.words().filter((word) => vocabulary.has(section, word))),
+    nearestAmong(
+      vocabulary.words().filter((word) => vocabulary.has(section, word)),
+      1,
+    ),
   );
   return (section: string, word: string, next: string): Verdict | undefined => {
     if (vocabulary.has(section, word)) return undefined;

@@ -1,6 +1,7 @@
 // Keys with their values as they are written, for checks that hold in any format with one of them on a line.
 import type { Place } from '../../formats/document.ts';
 import type { AuditFile } from '../estate.ts';
+import { textLinesOf } from '../estate.ts';
 
 export interface ValueLine extends Place {
   readonly key: string;
@@ -13,12 +14,12 @@ const SETTING = /^([ \t]{0,40}(?:export )?)([A-Za-z][\w.-]{0,80}(?: [a-z_]{1,30}
 const LONGEST = 2000;
 
 /** For `file.view`. */
-export function valueLines({ kind, text }: AuditFile): readonly ValueLine[] {
-  if (!KINDS.has(kind)) return [];
-  return text
-    .split('\n')
+export function valueLines(file: AuditFile): readonly ValueLine[] {
+  if (!KINDS.has(file.kind)) return [];
+  return file
+    .view(textLinesOf)
     .map((line, index) => {
-      const [head, indent = '', key = ''] = SETTING.exec(line) ?? [];
+      const { 0: head, 1: indent = '', 2: key = '' } = SETTING.exec(line) ?? [];
       if (head === undefined || line.length > LONGEST) return undefined;
       const value = line.slice(head.length).replace(/\s#.*/s, '');
       return { key, value, line: index + 1, column: indent.length + 1 };

@@ -2,6 +2,7 @@
 import type { PlacedNode } from '../../formats/keepalived-conf-read.ts';
 import { flatMapped } from '../../lib/flat-mapped.ts';
 import { grouped } from '../../lib/grouped.ts';
+import { rememberedFor } from '../../lib/remembered.ts';
 import { showsInstance } from '../balancer-fragments.ts';
 import type { AuditFile, Estate } from '../estate.ts';
 
@@ -161,9 +162,9 @@ export function placeOf(instance: { readonly node: PlacedNode }, key: string): P
 }
 
 /** The command line of a script block. */
-export function commandOf(script: PlacedNode): string {
-  return (setting(script, 'script')?.words ?? []).slice(1).join(' ');
-}
+export const commandOf = rememberedFor((script: PlacedNode): string =>
+  (setting(script, 'script')?.words ?? []).slice(1).join(' '),
+);
 
 /** Without a priority of its own, `state MASTER` makes an instance the owner of its addresses (vrrp.c). */
 export function priorityOf(instance: PlacedNode): number {

@@ -1,6 +1,7 @@
 // HA, KA, MQ, OS: what is right by itself and wrong beside another file: ports that nobody serves, TLS on one side only,
 // one account with two passwords, names that the other file does not have.
 import { jsonItems, jsonMember, jsonText } from '../../../formats/json-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { grouped } from '../../../lib/grouped.ts';
 import { oddOnes } from '../../../lib/odd-ones.ts';
 import { remembered } from '../../../lib/remembered.ts';
@@ -26,7 +27,7 @@ const rules: readonly Rule[] = [
     title: 'A service asks the proxy at a port that it does not serve',
     explanation: 'The connection is refused: what this service needs from the other one fails.',
     remediation: 'Write the port of the `bind` line into the address, or add a frontend for it.',
-    evaluate: (estate) => calls(estate).length === 0 || !serverProxies(estate).some(isApi) ? [] : calls(estate).filter((call) => /^https?$/.test(call.scheme) && isUnserved(estate, call)).map(({ file, option, host, port }) => hit(file, option, `${option.key} asks ${host}:${port}, where neither HAProxy nor a service listens`)),
+    evaluate: (estate) => !serverProxies(estate).some(isApi) ? [] : calls(estate).filter((call) => /^https?$/.test(call.scheme) && isUnserved(estate, call)).map(({ file, option, host, port }) => hit(file, option, `${option.key} asks ${host}:${port}, where neither HAProxy nor a service listens`)),
   },
   {
     id: 'HA55', letter: 'H', effect: 'outage', source: 'comparison of haproxy.cfg with the files of the services; HAProxy configuration manual: bind, ssl',
@@ -188,8 +189,7 @@ function mixedSpeech(estate: Estate): readonly Hit[] {
 
 function regions(estate: Estate) {
   return estate.of('oslo').flatMap((file) =>
-    file.document.sections
-      .flatMap(({ options }) => options)
+    flatMapped(file.document.sections, ({ options }) => options)
       .filter(({ key, value }) => /^(?:(?:os_|nova_|neutron_|admin_|glance_|cinder_)?region_name|auth_region)$/.test(key) && /^[\w-]+$/.test(value))
       .map((option) => ({ file, option })),
   ); // prettier-ignore

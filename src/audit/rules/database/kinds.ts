@@ -2,6 +2,7 @@
 // Sources: mysys/my_getopt.c, mysys/typelib.c, sql/mysqld.cc, storage/innobase/fsp/fsp0sysspace.cc
 import type { Option } from '../../../formats/document.ts';
 import { mariadbName } from '../../../formats/overrides.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate } from '../../estate.ts';
 import { DECIMALS, INTEGERS, ONE_OF, SOME_OF } from '../../releases/mariadb-kinds.ts';
 import { hit } from '../../rule.ts';
@@ -47,7 +48,7 @@ export default rules;
 
 function judged(estate: Estate, fault: (option: Option, ofMariadb: boolean) => string | undefined): readonly Hit[] {
   const sure = new Set(estate.hosts.filter(isMariadb).flatMap((host) => host.of('mycnf')));
-  return databaseOptions(estate).flatMap(({ file, option }) => {
+  return flatMapped(databaseOptions(estate), ({ file, option }) => {
     const message = fault(option, sure.has(file));
     if (message === undefined) return [];
     return [hit(file, option, sure.has(file) ? message : { message, isUnsure: true })];

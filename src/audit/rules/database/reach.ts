@@ -1,6 +1,7 @@
 // DB: a server that runs, and that its users cannot reach or soon outgrow; lines that do not do what they seem to.
 // Sources: `mariadbd --verbose --help`, support-files/mariadb.service.in, mysys/my_default.c; tried on MariaDB 11.8
 import { mariadbName } from '../../../formats/overrides.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate, HostFacts, Placed } from '../../estate.ts';
 import { lineOf } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -77,7 +78,7 @@ const rules: readonly Rule[] = [
     title: 'A # cuts a password short',
     explanation: 'In my.cnf a # begins a comment in the middle of a word too. The client or the donor sends half of the password and gets "Access denied".',
     remediation: 'Put the value in double quotes.',
-    evaluate: (estate) => estate.of('mycnf').flatMap((file) => file.document.sections.flatMap(({ options }) => options)
+    evaluate: (estate) => estate.of('mycnf').flatMap((file) => flatMapped(file.document.sections, ({ options }) => options)
       .filter(({ key, line }) => /^(?:password|wsrep_sst_auth)$/.test(mariadbName(key)) && /^[^=#]+=\s*[^\s"'#]+#\S/.test(lineOf(file, line)))
       .map((option) => hit(file, option, `${option.key} has a # and no quotes`))),
   },

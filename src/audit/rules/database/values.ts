@@ -2,6 +2,7 @@
 // Sources: mysys/my_getopt.c, mysys/my_default.c, `mariadbd --verbose --help`
 import type { Option, Section } from '../../../formats/document.ts';
 import { mariadbName } from '../../../formats/overrides.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { editDistance, isWithinEdits } from '../../../lib/nearest.ts';
 import type { HostFacts } from '../../estate.ts';
 import { CHARACTER_SETS, CHOICES, SQL_MODES, SWITCHES, WHOLE_NUMBERS } from '../../releases/mariadb-values.ts';
@@ -23,7 +24,7 @@ const rules: readonly Rule[] = [
     title: 'A value that the database server refuses',
     explanation: 'The server does not start after the next restart.',
     remediation: 'Write whole numbers with K, M or G, and words as the manual has them. A comment behind a value begins with #, and no line ends with a semicolon.',
-    evaluate: (estate) => databaseOptions(estate).flatMap(({ file, option }) => {
+    evaluate: (estate) => flatMapped(databaseOptions(estate), ({ file, option }) => {
       const why = refusal(option);
       if (why === undefined) return [];
       return [hit(file, option, mayPass(option) ? { message: why, isUnsure: true } : why)];

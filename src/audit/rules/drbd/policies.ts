@@ -1,6 +1,7 @@
 // DR: policies of DRBD that lack their other half, or that do not fit the number of hosts.
 // Manual: drbd.conf(5)
 import { deepStatementsOf, statementsOf } from '../../../formats/brace-conf-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
@@ -75,9 +76,9 @@ const rules: readonly Rule[] = [
     explanation: 'drbdadm refuses the resource: it does not come up.',
     remediation: 'Give each host its own address, and write in `hosts` the names that stand after `on`.',
     evaluate: (estate) => eachResource(estate, ({ file, body, hosts }) => {
-      const names = new Set(hosts.flatMap(({ words }) => words.slice(1).map(({ text }) => shortName(text))));
+      const names = new Set(flatMapped(hosts, ({ words }) => words.slice(1).map(({ text }) => shortName(text))));
       const meshed = hosts.length === 0 ? [] : deepStatementsOf(body, 'hosts').flatMap(({ words }) => words.slice(1)).filter(({ text }) => !names.has(shortName(text)));
-      const addresses = hosts.flatMap(({ block = [] }) => statementsOf(block, 'address')).filter((one) => / (?!127\.|0\.)\d+(?:\.\d+){3}:\d+$/.test(textOf(one)) && !isStandIn(textOf(one)));
+      const addresses = flatMapped(hosts, ({ block = [] }) => statementsOf(block, 'address')).filter((one) => / (?!127\.|0\.)\d+(?:\.\d+){3}:\d+$/.test(textOf(one)) && !isStandIn(textOf(one)));
       const first = new Map(addresses.toReversed().map((one) => [textOf(one), one]));
       return [...meshed.map((word) => hit(file, word, `no section is \`on ${word.text}\``)), ...addresses.filter((one) => first.get(textOf(one)) !== one).map((one) => hit(file, one, `two hosts have the ${textOf(one)}`))];
     }),

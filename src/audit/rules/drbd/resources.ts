@@ -39,7 +39,7 @@ const rules: readonly Rule[] = [
     remediation: 'Give each resource a port, a minor and a disk of its own; remove copies of files that end in .res.',
     evaluate: (estate) => {
       const first = new Map<string, string>();
-      return eachResource(estate, (resource) => claims(resource).flatMap(({ host, statement }) => {
+      return eachResource(estate, (resource) => flatMapped(claims(resource), ({ host, statement }) => {
         const key = [resource.file.host, resource.file.name.replace(/[^/]*$/, ''), host, textOf(statement)].join('\0');
         const other = first.get(key) ?? resource.name;
         first.set(key, other);
@@ -89,7 +89,7 @@ const rules: readonly Rule[] = [
     remediation: 'Move it into the section named; `drbdadm dump all` checks the files.',
     evaluate: (estate) => estate.of('drbd').flatMap((file) => {
       const inUse = file.document.statements.filter(({ words }) => /^(?:resource|common)$/.test(words[0]?.text ?? ''));
-      const sections = [...inUse.flatMap(({ block = [] }) => block), ...file.document.statements].filter(({ words }) => /^(?:net|disk|handlers|startup|options)$/.test(words[0]?.text ?? ''));
+      const sections = [...flatMapped(inUse, ({ block = [] }) => block), ...file.document.statements].filter(({ words }) => /^(?:net|disk|handlers|startup|options)$/.test(words[0]?.text ?? ''));
       return sections.flatMap(({ words, block = [] }) => block.flatMap((option) => {
         const [section, key = ''] = [words[0]?.text, option.words[0]?.text];
         const home = homeOf(key);

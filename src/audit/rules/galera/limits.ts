@@ -1,6 +1,7 @@
 // DC: the checks that Galera and the server make of each other's settings before a member starts.
 // Sources: Galera gcomm/src/evs_proto.cpp, pc_proto.hpp, gmcast.cpp, gcs/src/gcs_params.cpp; MariaDB sql/wsrep_mysqld.cc
 import { mariadbName } from '../../../formats/overrides.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate, HostFacts } from '../../estate.ts';
 import { OF_OTHER_SERVERS } from '../../releases/galera.ts';
 import { hit } from '../../rule.ts';
@@ -103,7 +104,7 @@ function numberOf(text: string): number {
 
 function strangeNames(estate: Estate): readonly Hit[] {
   const ofMariadb = new Set(estate.hosts.filter(isMariadb).flatMap((host) => host.of('mycnf')));
-  return databaseOptions(estate).flatMap(({ file, option, listed, misspelt }) => {
+  return flatMapped(databaseOptions(estate), ({ file, option, listed, misspelt }) => {
     const name = mariadbName(option.key);
     // The plug-in wsrep_provider makes a variable of each option of the library; mysqld_safe reads wsrep_urls.
     if (listed || misspelt || !/^wsrep_(?!provider_|urls$)\w+$/.test(name)) return [];

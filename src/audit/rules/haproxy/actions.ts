@@ -67,7 +67,7 @@ const rules: readonly Rule[] = [
     explanation: 'Users get the page of statistics, its question for a password, or "Service ready".',
     remediation: 'Take a path that the service does not have, such as /haproxy-stats, or a `listen` section with a port of its own.',
     evaluate: (estate) => proxies(estate, ['frontend', 'listen', 'backend'], 'stats', 'monitor-uri').filter(({ section }) => ['server', 'default_backend', 'use_backend'].some((keyword) => linesOf(section, keyword).length > 0)).flatMap((proxy) =>
-      [...effective(proxy, 'stats', 'uri', '/'), ...effective(proxy, 'monitor-uri', '/')].filter(({ keyword }) => keyword !== 'stats' || (effective(proxy, 'stats', 'uri').at(-1)?.words[2]?.text === '/' && !/stat/i.test(proxy.name))).slice(0, 1).map((line) => hit(proxy.file, proxy.section, `\`${texts(line).join(' ')}\` on line ${line.line} takes requests of ${proxy.name}`))),
+      [...effective(proxy, 'stats', 'uri').slice(-1), ...effective(proxy, 'monitor-uri', '/')].filter(({ keyword }) => keyword !== 'stats' || (effective(proxy, 'stats', 'uri').at(-1)?.texts[2] === '/' && !/stat/i.test(proxy.name))).slice(0, 1).map((line) => hit(proxy.file, proxy.section, `\`${texts(line).join(' ')}\` on line ${line.line} takes requests of ${proxy.name}`))),
   },
 ]; // prettier-ignore
 
@@ -99,7 +99,7 @@ function untimely({ words, section }: Statement): Fault | undefined {
 function behindTheEnd({ file, section }: Proxy): readonly Hit[] {
   const lines = linesOf(section, 'http-request').filter(({ conditional }) => !conditional);
   if (lines.length < 2) return [];
-  const index = lines.findIndex((line) => FINAL.test(line.words[1]?.text ?? '') && conditionOf(texts(line)).length === 0 && !texts(line).includes('ignore-empty')); // prettier-ignore
+  const index = lines.findIndex((line) => FINAL.test(line.texts[1] ?? '') && conditionOf(texts(line)).length === 0 && !texts(line).includes('ignore-empty')); // prettier-ignore
   const [end, next] = index < 0 ? [] : lines.slice(index);
   return next === undefined ? [] : [hit(file, next, `the rule on line ${end?.line ?? 0} has no condition and ends all`)]; // prettier-ignore
 }
@@ -138,8 +138,8 @@ function foreign(line: HaproxyLine): string | undefined {
 function idleAllow({ file, section }: Proxy): readonly Hit[] {
   const last = linesOf(section, 'http-request').at(-1);
   const others = ['redirect', 'block', 'reqdeny'].some((keyword) => linesOf(section, keyword).length > 0);
-  const only = linesOf(section, 'http-request').every(({ words }) => !/^(?:deny|reject|auth|tarpit)$/.test(words[1]?.text ?? '')); // prettier-ignore
-  if (last?.words[1]?.text !== 'allow' || last.words.length === 2 || others || !only) return [];
+  const only = linesOf(section, 'http-request').every((each) => !/^(?:deny|reject|auth|tarpit)$/.test(each.texts[1] ?? '')); // prettier-ignore
+  if (last?.texts[1] !== 'allow' || last.words.length === 2 || others || !only) return [];
   return [hit(file, last, 'no `http-request deny` follows: all others are allowed too')];
 }
 
@@ -154,8 +154,8 @@ function alwaysRefused({ words, section }: Statement): Fault | undefined {
 
 function wrongScheme(proxy: Proxy): readonly Hit[] {
   const binds = bindLines(proxy).map(texts);
-  const said = linesOf(proxy.section, 'http-request').filter(({ words }) => /^(?:set|add)-header$/.test(words[1]?.text ?? '') && /^x-forwarded-proto$/i.test(words[2]?.text ?? '')); // prettier-ignore
+  const said = linesOf(proxy.section, 'http-request').filter((each) => /^(?:set|add)-header$/.test(each.texts[1] ?? '') && /^x-forwarded-proto$/i.test(each.texts[2] ?? '')); // prettier-ignore
   const [line] = said;
-  if (line === undefined || said.length > 1 || line.words.length > 4 || line.words[3]?.text !== 'http') return [];
+  if (line === undefined || said.length > 1 || line.texts.length > 4 || line.texts[3] !== 'http') return [];
   return binds.some((words) => words.includes('ssl')) ? [hit(proxy.file, line, `${proxy.name} ends TLS and says http`)] : []; // prettier-ignore
 }

@@ -1,13 +1,14 @@
 // HA: what stands behind a keyword and is refused, or read as something else. Each case was given to `haproxy -c` 2.6.
 // Manual: https://docs.haproxy.org/3.0/configuration.html
+import { expands } from '../../../formats/haproxy-cfg-read.ts';
 import { isWithinEdits, nearest } from '../../../lib/nearest.ts';
 import type { Estate } from '../../estate.ts';
 import { OF_BIND, OF_SERVER } from '../../releases/haproxy-arguments.ts';
 import type { Parameters } from '../../releases/haproxy-arguments.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { faults, statements } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
+import { wordFaults } from '../../views/haproxy-statements.ts';
+import type { Fault, Wording } from '../../views/haproxy-statements.ts';
 import { effective, has, parameter, serverProxies, serversOf } from '../../views/proxies.ts';
 import type { Server } from '../../views/proxies.ts';
 import { holdsSecret } from '../../views/secrets.ts';
@@ -94,14 +95,14 @@ const rules: readonly Rule[] = [
     title: 'A word that a server or bind line does not take',
     explanation: REFUSED,
     remediation: 'Write `server NAME ADDRESS:PORT check inter 2s` and `bind ADDRESS:PORT ssl crt FILE`: a space before each value, none before a port or unit.',
-    evaluate: (estate) => faults(withParameters(estate), (statement) => parametersOf(statement).stranger),
+    evaluate: (estate) => parameterFaults(estate, 'stranger'),
   },
   {
     id: 'HA60', letter: 'C', effect: 'outage', source: `${MANUAL}: time format, and each keyword`,
     title: 'A value that HAProxy does not read as it is meant',
     explanation: 'HAProxy refuses the file, or takes a part of the value only: after the next restart nothing answers, or not as it is written.',
     remediation: 'Write the value in the form that is named; `haproxy -c -f FILE` tests the file.',
-    evaluate: (estate) => [...faults(withParameters(estate), (statement) => parametersOf(statement).value), ...faults(statements(estate, ...LINES), lineFault)].map(weighed),
+    evaluate: (estate) => [...parameterFaults(estate, 'value'), ...wordFaults(estate, LINES, lineFault)].map(weighed),
   },
   {
     id: 'HA61', letter: 'C', effect: 'outage', source: 'HAProxy tools.c: "invalid port", "invalid address"; check.c: "has neither service port nor check port"',
@@ -109,7 +110,7 @@ const rules: readonly Rule[] = [
     explanation: REFUSED,
     remediation: 'Write ADDRESS:PORT, without http://, a path or a prefix length.',
     evaluate: (estate) => [
-      ...faults(statements(estate, 'server', 'bind'), addressFault),
+      ...wordFaults(estate, ['server', 'bind'], addressFault),
       ...serverProxies(estate).flatMap((proxy) => serversOf(proxy).filter(isCheckedNowhere).map((server) => hit(proxy.file, server.line, `${server.name} has \`check\` and no port to check`))),
     ],
   },
@@ -118,16 +119,19 @@ const rules: readonly Rule[] = [
     title: 'Headers behind the version in option httpchk',
     explanation: 'HAProxy warns since 2.2 and refuses the file since 2.7: after the upgrade nothing behind it answers.',
     remediation: 'Write `option httpchk` and `http-check send meth GET uri /PATH ver HTTP/1.1 hdr Host NAME`.',
-    evaluate: (estate) => estate.below('haproxy', '2.2') === true ? [] : faults(statements(estate, 'option'), ({ words }) => words[1] === 'httpchk' && (words[4] ?? '').includes('\r\n') ? [4, 'a header is hidden behind \\r\\n'] : undefined),
+    evaluate: (estate) => estate.below('haproxy', '2.2') === true ? [] : wordFaults(estate, ['option'], ({ words }) => words[1] === 'httpchk' && (words[4] ?? '').includes('\r\n') ? [4, 'a header is hidden behind \\r\\n'] : undefined),
   },
 ]; // prettier-ignore
 
 export default rules;
 
 /** The admin socket takes the words of a bind line. */
-function withParameters(estate: Estate): readonly Statement[] {
-  const sockets = statements(estate, 'stats').filter(({ words, section }) => words[1] === 'socket' && section.keyword === 'global'); // prettier-ignore
-  return [...statements(estate, ...WITH_PARAMETERS), ...sockets];
+function parameterFaults(estate: Estate, kind: 'stranger' | 'value'): readonly Hit[] {
+  return wordFaults(estate, [...WITH_PARAMETERS, 'stats'], (wording) => {
+    const { words, section } = wording;
+    const hasSome = words[0] !== 'stats' || (words[1] === 'socket' && section.keyword === 'global');
+    return hasSome ? parametersOf(wording)[kind] : undefined;
+  });
 }
 
 function weighed(found: Hit): Hit {
@@ -137,7 +141,7 @@ function weighed(found: Hit): Hit {
 }
 
 /** Reading ends at the first word that is no parameter: what follows it may be its value. */
-function parametersOf({ words }: Statement): { readonly stranger?: Fault; readonly value?: Fault } {
+function parametersOf({ words }: Wording): { readonly stranger?: Fault; readonly value?: Fault } {
   const keyword = words[0] ?? '';
   const known = keyword === 'bind' || keyword === 'stats' ? OF_BIND : OF_SERVER;
   const start = keyword === 'stats' ? 3 : ['default-server', 'bind', 'server'].indexOf(keyword) + 1;
@@ -189,7 +193,7 @@ function misfit(name: string, value: string, form: Form | undefined): string | u
   return `${name} has ${value === '' ? 'no value' : `\`${value}\``}; it takes ${form[1]}`;
 }
 
-function lineFault({ words, section }: Statement): Fault | undefined {
+function lineFault({ words, section }: Wording): Fault | undefined {
   const [keyword = '', second = ''] = words;
   const name = FIRST.has(keyword) || LONGEST.has(keyword) ? keyword : `${keyword} ${second}`;
   const index = name === keyword ? 1 : 2;
@@ -234,7 +238,7 @@ function versionFault(words: readonly string[]): Fault | undefined {
   return flag < 0 ? undefined : [flag, `\`${words[flag] ?? ''}\` is no option; write \`ssl-min-ver TLSv1.2\``];
 }
 
-function addressFault({ words }: Statement): Fault | undefined {
+function addressFault({ words }: Wording): Fault | undefined {
   const index = words[0] === 'bind' ? 1 : 2;
   const text = words[index] ?? '';
   if (!/\/|:\d{5}/.test(text)) return undefined;
@@ -250,11 +254,15 @@ function isCheckedNowhere(server: Server): boolean {
   if (port !== undefined || !has(server, 'check') || !/^[a-z\d][\w.-]*$/i.test(address)) return false;
   // Who hides an address hides its port with it.
   if (/(?:^|\.)[xX]+(?:\.|$)|^[A-Z][A-Z_\d]*$/.test(address)) return false;
-  if (line.words.some(({ expands }) => expands) || OF_SERVER.flags.has(address) || OF_SERVER.valued.has(address))
+  if (
+    line.texts.some((_, index) => expands(line, index)) ||
+    OF_SERVER.flags.has(address) ||
+    OF_SERVER.valued.has(address)
+  )
     return false;
   const connects = ['tcp-check', 'http-check'].some((keyword) => effective(proxy, keyword, 'connect').length > 0);
   const external = effective(proxy, 'option', 'external-check').length > 0;
   // A port behind a space is HA59.
-  const apart = /^\d+$/.test(line.words[3]?.text ?? '');
+  const apart = /^\d+$/.test(line.texts[3] ?? '');
   return !connects && !external && !apart && ['port', 'addr'].every((name) => parameter(server, name) === undefined);
 }

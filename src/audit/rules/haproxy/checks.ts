@@ -57,7 +57,7 @@ const rules: readonly Rule[] = [
     remediation: 'Write `option mysql-check user haproxy` with such a user without a password, or `option httpchk` with clustercheck.',
     evaluate: (estate) => serverProxies(estate, 'mysql-check').flatMap((proxy) => {
       const line = proxy.section.lines.filter(isKindOfCheck).at(-1);
-      return line?.words[1]?.text === 'mysql-check' && line.words.length === 2 ? [hit(proxy.file, line, 'mysql-check names no user')] : [];
+      return line?.texts[1] === 'mysql-check' && line.texts.length === 2 ? [hit(proxy.file, line, 'mysql-check names no user')] : [];
     }),
   },
   {
@@ -76,10 +76,10 @@ export default rules;
 
 /** Each `http-check` line is judged when it is read, and only if the check is one by HTTP by then. */
 function lateSends(proxy: Proxy): readonly Hit[] {
-  const [own] = linesOf(proxy.section, 'option').filter(({ words }) => words[1]?.text === 'httpchk');
+  const [own] = linesOf(proxy.section, 'option').filter((each) => each.texts[1] === 'httpchk');
   const from = own?.line ?? (isOn(proxy, 'httpchk') ? 0 : Infinity);
   return linesOf(proxy.section, 'http-check').flatMap((line, index, all) => {
-    if (line.words[1]?.text !== 'send' || all[index - 1]?.words[1]?.text !== 'expect') return [];
+    if (line.texts[1] !== 'send' || all[index - 1]?.texts[1] !== 'expect') return [];
     const unsure = {
       message: 'send stands below expect; no `option httpchk` is seen above it',
       isUnsure: true,
@@ -116,7 +116,7 @@ function requestFault(proxy: Proxy, [method = '', path, version, host]: readonly
   return /^[a-z][\w/.-]*$/.test(path) && path !== 'uri' ? `the path ${path} does not begin with /` : undefined;
 }
 
-function portFault(server: Server, [, kind, method, path]: readonly string[]): string | undefined {
+function portFault(server: Server, { 1: kind, 2: method, 3: path }: readonly string[]): string | undefined {
   const written = parameter(server, 'port');
   const port = written === undefined ? server.port : Number(written);
   if (port === undefined || has(server, 'addr')) return undefined;
@@ -134,13 +134,13 @@ function portFault(server: Server, [, kind, method, path]: readonly string[]): s
 
 function ignoredChecks(proxy: Proxy): readonly Hit[] {
   const { file, section, defaults } = proxy;
-  const own = section.lines.filter(isKindOfCheck).filter(({ conditional }) => !conditional);
-  const kind = checkOf(proxy)?.words[1]?.text;
-  const replaced = own.filter(({ words }) => words[1]?.text !== kind);
+  const own = linesOf(section, 'option').filter((line) => isKindOfCheck(line) && !line.conditional);
+  const kind = checkOf(proxy)?.texts[1];
+  const replaced = own.filter((each) => each.texts[1] !== kind);
   if (replaced.length > 0) return replaced.map((line) => hit(file, line, `only the last kind of check counts: option ${kind ?? ''}`)); // prettier-ignore
   if (kind === undefined && (defaults === undefined ? !proxy.whole : defaults.arguments.length > 0)) return [];
-  return flatMapped(STEPS_NEED, ([keyword, option]) => {
-    const line = linesOf(section, keyword).find(({ words }) => /^(?:connect|send|expect)/.test(words[1]?.text ?? ''));
+  return flatMapped(STEPS_NEED, ({ 0: keyword, 1: option }) => {
+    const line = linesOf(section, keyword).find((each) => /^(?:connect|send|expect)/.test(each.texts[1] ?? ''));
     return line === undefined || kind === option ? [] : [hit(file, line, `${keyword} does nothing without \`option ${option}\``)]; // prettier-ignore
   });
 }

@@ -1,6 +1,6 @@
 // HA: ACLs, conditions and the rules that have them. What HAProxy refuses, and what it takes and never acts on.
 // Manual: https://docs.haproxy.org/3.0/configuration.html#7
-import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
+import { expands, linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { rememberedFor } from '../../../lib/remembered.ts';
 import type { Estate } from '../../estate.ts';
@@ -8,7 +8,7 @@ import { ACTIONS, BUILT_IN, FETCH_FAMILIES, MATCHES } from '../../releases/hapro
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { isShortened } from '../../views/gaps.ts';
-import { faults, statements, texts } from '../../views/haproxy-statements.ts';
+import { faults, statements, texts, wordFaults } from '../../views/haproxy-statements.ts';
 import type { Fault, Statement } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
 import { effective, modeOf, proxies } from '../../views/proxies.ts';
@@ -31,7 +31,7 @@ const rules: readonly Rule[] = [
     explanation: REFUSED,
     remediation: 'Write the `acl` line above the rule, in the same section, and spaces around braces: `if is_api !{ ssl_fc }`.',
     missesLines: true,
-    evaluate: (estate) => [...faults(statements(estate, ...CONDITIONAL), conditionFault), ...faults(statements(estate, 'acl'), ({ words }) => fetchFault(words, 2))],
+    evaluate: (estate) => [...faults(statements(estate, ...CONDITIONAL), conditionFault), ...wordFaults(estate, ['acl'], ({ words }) => fetchFault(words, 2))],
   },
   {
     id: 'HA64', letter: 'C', effect: 'outage', source: `${MANUAL}: http-request, redirect, use_backend, default_backend; each was given to \`haproxy -c\` 2.6`,
@@ -115,8 +115,11 @@ function nameFault({ file, section, line }: Statement, name: string): string | u
 }
 
 function fetchFault(words: readonly string[], index: number): Fault | undefined {
-  const name = (words[index] ?? '').replace(/[(,].*/, '');
-  const [family = '', match] = name.split(/[._]/);
+  const {
+    0: name = '',
+    1: family = '',
+    2: match,
+  } = /^([^._(,]*)(?:[._]([^._(,]*))?[^(,]*/.exec(words[index] ?? '') ?? [];
   const known = /^(?:path|hdr|url|base)$/.test(family) ? match === undefined || MATCHES.has(match) : FETCH_FAMILIES.has(family); // prettier-ignore
   return known ? undefined : [index, `\`${name}\` is nothing that HAProxy can ask; there are hdr(host), path_beg, src and more`]; // prettier-ignore
 }
@@ -159,7 +162,10 @@ function blindConditions(proxy: Proxy): readonly Hit[] {
     if (text.startsWith('ssl_fc_sni')) return ending === 0 && !proxied ? 'no bind line has `ssl`' : undefined;
     return passes && OF_HTTP.test(text) && (proxy.whole || proxy.defaults !== undefined) ? 'TLS passes through, and HTTP is encrypted' : undefined; // prettier-ignore
   };
-  const asked = flatMapped(proxy.section.lines, ({ keyword, words }) =>
+  const suspects = proxy.section.lines.filter((line) =>
+    line.texts.some((text) => (passes || text.includes('ssl')) && why(text) !== undefined),
+  );
+  const asked = flatMapped(suspects, ({ keyword, words }) =>
     keyword === 'acl'
       ? words.slice(2, 3)
       : words.filter(
@@ -175,11 +181,11 @@ function unreached({ file, section }: Proxy): readonly Hit[] {
   if (linesOf(section, 'use_backend').length < 2 && linesOf(section, 'default_backend').length < 2) return [];
   const choices = linesOf(section, 'use_backend').filter(({ conditional }) => !conditional);
   // A name that is computed may be of no backend, and the search goes on.
-  const always = choices.find(({ words }) => words.length === 2 && !(words[1]?.text ?? '').includes('%['));
+  const always = choices.find((each) => each.texts.length === 2 && !(each.texts[1] ?? '').includes('%['));
   const later = always === undefined ? [] : choices.filter(({ line }) => line > always.line).slice(0, 1);
   const defaults = linesOf(section, 'default_backend').filter(({ conditional, words }) => !conditional && words.length === 2); // prettier-ignore
   const last = defaults.at(-1);
-  const lost = defaults.filter(({ words }) => words[1]?.text !== last?.words[1]?.text);
+  const lost = defaults.filter((each) => each.texts[1] !== last?.texts[1]);
   return [
     ...later.map((line) => hit(file, line, `use_backend on line ${always?.line ?? 0} has no condition and takes all`)),
     ...lost.map((line) => hit(file, line, `only the last default_backend counts, on line ${last?.line ?? 0}`)),
@@ -216,7 +222,7 @@ function contradiction({ words, section }: Statement): Fault | undefined {
 
 /** Its name comes from the environment. */
 const aclOfAnyName = rememberedFor((section: Statement['section']) =>
-  linesOf(section, 'acl').find(({ words }) => words[1]?.expands),
+  linesOf(section, 'acl').find((line) => expands(line, 1)),
 );
 
 /** The first section that has an acl of each name. */

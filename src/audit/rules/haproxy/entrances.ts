@@ -3,6 +3,7 @@
 // Manual: https://docs.haproxy.org/3.0/configuration.html
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import type { HaproxyLine } from '../../../formats/haproxy-cfg-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { rememberedFor } from '../../../lib/remembered.ts';
 import type { AuditFile } from '../../estate.ts';
 import { iniOption, sectionPlace, unitName } from '../../estate.ts';
@@ -28,7 +29,7 @@ const rules: readonly Rule[] = [
     title: 'Two proxies listen on one address and port',
     explanation: 'HAProxy starts without a word, and the kernel gives each connection to either of them: requests reach the wrong service at random.',
     remediation: 'Give one of them another port, or let one frontend choose by `use_backend`.',
-    evaluate: (estate) => samePorts(proxies(estate, ['frontend', 'listen']).filter(isAlwaysOn).flatMap(socketsOf)),
+    evaluate: (estate) => samePorts(flatMapped(proxies(estate, ['frontend', 'listen']).filter(isAlwaysOn), socketsOf)),
   },
   {
     id: 'HA32', letter: 'C', effect: 'outage', source: 'https://docs.openstack.org/ha-guide/storage-ha-image.html and control-plane-stateless.html: services listen on the address of their host; bind(2): EADDRINUSE',
@@ -50,9 +51,9 @@ const rules: readonly Rule[] = [
     explanation: 'It names all servers and their addresses; with `stats admin` whoever opens it can also switch servers off.',
     remediation: 'Write `stats auth USER:PASSWORD` with a password of your own, or bind the page to 127.0.0.1.',
     evaluate: (estate) => sectionsWith(estate, 'stats').flatMap(({ file, section }) => {
-      const page = linesOf(section, 'stats').filter(({ words }) => !/^(?:socket|timeout|maxconn|bind-process)$/.test(words[1]?.text ?? ''));
+      const page = linesOf(section, 'stats').filter((each) => !/^(?:socket|timeout|maxconn|bind-process)$/.test(each.texts[1] ?? ''));
       const [first] = page;
-      const local = linesOf(section, 'bind').length > 0 && linesOf(section, 'bind').every(({ words }) => /^(?:127\.|localhost:|\[?::1\]?:|\/|unix@|abns@)/.test(words[1]?.text ?? ''));
+      const local = linesOf(section, 'bind').length > 0 && linesOf(section, 'bind').every((each) => /^(?:127\.|localhost:|\[?::1\]?:|\/|unix@|abns@)/.test(each.texts[1] ?? ''));
       const asked = [...page, ...linesOf(section, 'http-request')].some(({ words }) => words.some(({ text }) => /^(?:auth|deny|http-request|scope)$/.test(text)) && words[1]?.text !== 'auth');
       if (section.keyword === 'global' || first === undefined || local || asked) return [];
       return pageFaults(file, page, first);
@@ -66,7 +67,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => estate.of('haproxy').flatMap((file) => file.document.sections.filter(({ keyword, lines }) => keyword === 'global' && lines.length > 0).flatMap((section) => {
       const user = [...linesOf(section, 'user'), ...linesOf(section, 'uid')].at(-1);
       const byUnit = estate.hostOf(file).of('unit').some((unit) => /haproxy/.test(unitName(unit)) && iniOption(unit.document, 'Service', 'User') !== undefined);
-      return byUnit || (user !== undefined && !/^(?:root|0)$/.test(user.words[1]?.text ?? '')) ? [] : [hit(file, user ?? section, 'no other user is named')];
+      return byUnit || (user !== undefined && !/^(?:root|0)$/.test(user.texts[1] ?? '')) ? [] : [hit(file, user ?? section, 'no other user is named')];
     })),
   },
   {
@@ -75,7 +76,7 @@ const rules: readonly Rule[] = [
     explanation: 'Links in their answers start with http://: clients that follow them reach a port that speaks TLS only, and fail.',
     remediation: 'Write `http-request set-header X-Forwarded-Proto https if { ssl_fc }` in the frontend, and `enable_proxy_headers_parsing = true` in [oslo_middleware] of the services.',
     evaluate: (estate) => serverProxies(estate).filter((proxy) => isApi(proxy) && modeOf(proxy) === 'http' && !serversOf(proxy).some((server) => has(server, 'ssl'))).flatMap((proxy) => entrances(estate, proxy).flatMap((entrance) => {
-      const tls = linesOf(entrance.section, 'bind').find(({ words }) => words.some(({ text }) => text === 'ssl'));
+      const tls = linesOf(entrance.section, 'bind').find((each) => each.texts.includes('ssl'));
       return tls === undefined || [proxy, entrance].some(tellsOfTls) ? [] : [hit(entrance.file, tls, { message: `${entrance.name} ends TLS and sends no X-Forwarded-Proto`, write: 'http-request set-header X-Forwarded-Proto https if { ssl_fc }' })];
     })),
   },
@@ -127,21 +128,21 @@ function samePorts(sockets: readonly Socket[]): readonly Hit[] {
 
 /** Where connections go: two frontends for the same servers do no harm. */
 function target({ section, name }: Proxy): string {
-  return linesOf(section, 'default_backend').at(-1)?.words[1]?.text ?? name;
+  return linesOf(section, 'default_backend').at(-1)?.texts[1] ?? name;
 }
 
 function pageFaults(file: AuditFile, page: readonly HaproxyLine[], first: HaproxyLine): readonly Hit[] {
-  const logins = page.filter(({ words }) => words[1]?.text === 'auth');
-  const admin = page.some(({ words }) => words[1]?.text === 'admin') ? ', and everybody may switch servers off' : '';
+  const logins = page.filter((each) => each.texts[1] === 'auth');
+  const admin = page.some((each) => each.texts[1] === 'admin') ? ', and everybody may switch servers off' : '';
   if (logins.length === 0) return [hit(file, first, `no password${admin}`)];
   return logins.flatMap((login) => {
-    const [user, password = ''] = (login.words[2]?.text ?? '').split(':');
+    const [user, password = ''] = (login.texts[2] ?? '').split(':');
     return password === user || KNOWN_PASSWORDS.test(password) ? [hit(file, login, `a password that everybody tries first${admin}`)] : []; // prettier-ignore
   });
 }
 
 function endsTls({ section }: Proxy): boolean {
-  return linesOf(section, 'bind').some(({ words }) => words.some(({ text }) => text === 'ssl'));
+  return linesOf(section, 'bind').some((each) => each.texts.includes('ssl'));
 }
 
 function tellsOfTls({ section, defaults }: Proxy): boolean {

@@ -1,10 +1,11 @@
 // HA: values of ACLs, expressions, and the lines of the small sections. Each case was given to HAProxy 3.0.
 // Manual: https://docs.haproxy.org/3.0/configuration.html#7
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
+import type { Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { faults, sectionsOf, standsAlone, statements, texts } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
+import { sectionsOf, standsAlone, texts, wordFaults } from '../../views/haproxy-statements.ts';
+import type { Fault, Wording } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
 import { milliseconds, proxies } from '../../views/proxies.ts';
 import type { Proxy } from '../../views/proxies.ts';
@@ -25,14 +26,14 @@ const rules: readonly Rule[] = [
     title: 'An expression that HAProxy cannot read',
     explanation: REFUSED,
     remediation: 'Correct what is named; `haproxy -c -f FILE` tests the file.',
-    evaluate: (estate) => [...inTests(statements(estate, ...WITH_TESTS), refusedTest), ...faults(statements(estate, ...WITH_TESTS, 'capture'), refusedWord)],
+    evaluate: (estate) => [...inTests(estate, refusedTest), ...wordFaults(estate, [...WITH_TESTS, 'capture'], refusedWord)],
   },
   {
     id: 'HA99', letter: 'H', effect: 'errors', source: `${MANUAL}: url, req.hdr_ip, dst_port, matching strings`,
     title: 'An ACL asks for a value that requests do not have',
     explanation: 'It does not match: requests go to the wrong backend, get 503, or pass a refusal.',
     remediation: 'Ask names with `hdr(host) -i`, addresses in headers with `hdr_ip(NAME)`, and networks as 10.0.0.0/24.',
-    evaluate: (estate) => [...inTests(statements(estate, ...WITH_TESTS), vainTest), ...proxies(estate, ['frontend'], 'dst_port').flatMap(foreignPorts)],
+    evaluate: (estate) => [...inTests(estate, vainTest), ...proxies(estate, ['frontend'], 'dst_port').flatMap(foreignPorts)],
   },
   {
     id: 'HB11', letter: 'M', effect: 'errors', source: `${MANUAL}: stick-table, stick on, time format`,
@@ -46,7 +47,7 @@ const rules: readonly Rule[] = [
     title: 'The log is sent to a file',
     explanation: 'HAProxy writes no files: it takes the path for a socket of syslog, and nothing is logged.',
     remediation: 'Write `log /dev/log local0` and let syslog write the file; in a container `log stdout format raw local0`.',
-    evaluate: (estate) => faults(statements(estate, 'log'), ({ words: [, target = ''] }) => /^\/.*\.(?:log|txt)$|^\/var\/log\/haproxy\/?$/.test(target) ? [1, `${target} is no socket`] : undefined),
+    evaluate: (estate) => wordFaults(estate, ['log'], ({ words: [, target = ''] }) => /^\/.*\.(?:log|txt)$|^\/var\/log\/haproxy\/?$/.test(target) ? [1, `${target} is no socket`] : undefined),
   },
   {
     id: 'HB13', letter: 'H', effect: 'errors', source: `${MANUAL}: userlist, user; ${TRIED}`,
@@ -76,22 +77,25 @@ const rules: readonly Rule[] = [
     title: 'A value that HAProxy takes in another sense',
     explanation: 'HAProxy starts, at most with a warning, and does not do what the line seems to say.',
     remediation: 'Write the value in the form that is named.',
-    evaluate: (estate) => faults(statements(estate, 'server', 'default-server', 'retries', 'stats', 'uid', 'gid'), misread),
+    evaluate: (estate) => wordFaults(estate, ['server', 'default-server', 'retries', 'stats', 'uid', 'gid'], misread),
   },
 ]; // prettier-ignore
 
 export default rules;
 
 /** A test is a fetch with its flags and values: behind the name of an acl, or between braces. */
-function inTests(all: readonly Statement[], judge: (test: readonly string[]) => string | undefined): readonly Hit[] {
-  return faults(all, ({ words }) => {
+function inTests(
+  estate: Estate,
+  judge: (fetch: string, values: readonly string[]) => string | undefined,
+): readonly Hit[] {
+  return wordFaults(estate, WITH_TESTS, ({ words }) => {
     const tests = words[0] === 'acl' ? [words.slice(2)] : !words.includes('}') ? [] : words.flatMap((word, index) => /^!?\{$/.test(word) ? [words.slice(index + 1, Math.max(words.indexOf('}', index), 0))] : []); // prettier-ignore
-    const message = tests.map(judge).find((each) => each !== undefined);
+    const message = tests.map((test) => judge(test[0] ?? '', test.slice(1))).find((each) => each !== undefined);
     return message === undefined ? undefined : [0, message];
   });
 }
 
-function refusedTest([fetch = '', ...values]: readonly string[]): string | undefined {
+function refusedTest(fetch: string, values: readonly string[]): string | undefined {
   if (values.includes('-f') || values.includes('-m')) return undefined;
   if (/^(?:[<>]=?)$/.test(values[0] ?? '') && /_(?:rate|cnt|cur)\b|^nbsrv/.test(fetch)) return `\`${values[0] ?? ''}\` is no operator: there are gt, ge, lt, le and eq`; // prettier-ignore
   if (/^\w+_reg(?:\(|$)/.test(fetch)) {
@@ -103,17 +107,18 @@ function refusedTest([fetch = '', ...values]: readonly string[]): string | undef
   return values.some((value) => RANGE.test(value)) ? 'there are no ranges of addresses: write networks' : undefined;
 }
 
-function refusedWord({ words }: Statement): Fault | undefined {
+function refusedWord({ words }: Wording): Fault | undefined {
+  if (words[0] === 'acl') return undefined;
   if (words[0] === 'capture') return words.includes('len') ? undefined : [0, 'capture has no `len`'];
   const variable = /^set-var\((\w+)\)$/.exec(words[1] ?? '')?.[1];
   if (variable !== undefined) return [1, `${variable} has no scope: write txn.${variable}`];
-  const open = words[0] === 'acl' ? -1 : words.findIndex((word) => /(?<!%)%\[[^\]]*$/.test(word));
+  const open = words.findIndex((word) => /(?<!%)%\[[^\]]*$/.test(word));
   if (open > 0) return [open, '`%[` is not closed: a space ends the word'];
   const code = words.slice(0, 2).includes('redirect') ? words.indexOf('code') + 1 : 0;
   return code > 0 && /^(?!30[12378])\d+$/.test(words[code] ?? '') ? [code, 'code takes 301, 302, 303, 307 or 308'] : undefined; // prettier-ignore
 }
 
-function vainTest([fetch = '', ...values]: readonly string[]): string | undefined {
+function vainTest(fetch: string, values: readonly string[]): string | undefined {
   if (values.includes('-f') || values.includes('-m')) return undefined;
   const first = (pattern: RegExp): string | undefined => values.find((value) => pattern.test(value));
   if (/^(?:req\.)?hdr\w*\([\w-]+:\)$/.test(fetch)) return `${fetch}: the name of a header has no colon`;
@@ -155,7 +160,7 @@ function looseTable({ file, section }: Proxy, alone: boolean): readonly Hit[] {
   return text && words[words.indexOf('type') + 1] === 'ip' ? [hit(file, table, `${stick[2] ?? ''} is text, and the table has type ip`)] : []; // prettier-ignore
 }
 
-function misread({ words }: Statement): Fault | undefined {
+function misread({ words }: Wording): Fault | undefined {
   const [keyword = '', second = '', third = ''] = words;
   if (keyword === 'retries') return /^\d+[a-z]+$/.test(second) ? [1, 'retries is a count, no time'] : undefined;
   if (keyword === 'uid' || keyword === 'gid')

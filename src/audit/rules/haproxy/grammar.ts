@@ -5,9 +5,9 @@ import { remembered } from '../../../lib/remembered.ts';
 import type { Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { faults, sectionsOf, statements, texts } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
-import { isRemark, refusals, walk } from '../../views/haproxy-words.ts';
+import { sectionsOf, statements, texts, wordFaults } from '../../views/haproxy-statements.ts';
+import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
+import { isRemark, refusals, walk, wordRefusals } from '../../views/haproxy-words.ts';
 
 const SEEN = 'seen with HAProxy 3.0.11';
 const REFUSED = 'HAProxy refuses the file: after the next restart nothing behind it answers.';
@@ -62,14 +62,14 @@ const rules: readonly Rule[] = [
     title: 'A line has a word too few or too many',
     explanation: REFUSED,
     remediation: 'Write the line in the form that is named; a value with spaces stands in quotes.',
-    evaluate: (estate) => estate.below('haproxy', '1.6') === true ? [] : refusals(statements(estate, ...keywordsOf(USAGE)), countFault),
+    evaluate: (estate) => estate.below('haproxy', '1.6') === true ? [] : wordRefusals(estate, [...keywordsOf(USAGE)], countFault),
   },
   {
     id: 'HB82', letter: 'C', effect: 'outage', source: `HAProxy cfgparse-listen.c, stick_table.c, tcpcheck.c, proxy.c of 1.6 to 3.4: "only supports", "negation/default is not supported"; ${SEEN}`,
     title: 'A word that its line does not take',
     explanation: REFUSED,
     remediation: 'Write one of the words that are named; `haproxy -c -f FILE` tests the file.',
-    evaluate: (estate) => [...refusals(statements(estate, ...new Set([...keywordsOf(SECOND), ...keywordsOf(OPTIONS)])), wordFault), ...refusals(statements(estate, 'stick-table'), secondTable), ...estate.of('haproxy').flatMap(negations)],
+    evaluate: (estate) => [...wordRefusals(estate, [...new Set([...keywordsOf(SECOND), ...keywordsOf(OPTIONS)])], wordFault), ...refusals(statements(estate, 'stick-table'), secondTable), ...estate.of('haproxy').flatMap(negations)],
   },
   {
     id: 'HB86', letter: 'C', effect: 'outage', source: `HAProxy resolvers.c, cfgparse.c, cache.c; ${SEEN}`,
@@ -83,7 +83,7 @@ const rules: readonly Rule[] = [
     title: 'A line that HAProxy takes, in another sense than it seems to have',
     explanation: '`haproxy -c` passes the file, and HAProxy does something else than is meant.',
     remediation: 'Write the line in the form that is named.',
-    evaluate: (estate) => [...faults(statements(estate, 'cookie', 'acl', 'use_backend', 'http-request', 'http-response', 'redirect', 'retries', 'monitor-uri', 'tcp-request'), misread), ...estate.of('haproxy').flatMap(secondValues)],
+    evaluate: (estate) => [...wordFaults(estate, ['cookie', 'acl', 'use_backend', 'http-request', 'http-response', 'redirect', 'retries', 'monitor-uri', 'tcp-request'], misread), ...estate.of('haproxy').flatMap(secondValues)],
   },
 ]; // prettier-ignore
 
@@ -93,7 +93,7 @@ function keywordsOf(table: ReadonlyMap<string, unknown>): ReadonlySet<string> {
   return new Set([...table.keys()].map((name) => name.split(' ', 1).join('')));
 }
 
-function countFault({ words, section }: Statement): Fault | undefined {
+function countFault({ words, section }: Wording): Fault | undefined {
   const usage = USAGE.get(words[0] ?? '') ?? USAGE.get(words.slice(0, 2).join(' '));
   // `user` and `group` below global: HA53 tells of the place.
   if (usage === undefined || (/^(?:user|group) /.test(usage) && section.keyword !== 'global')) return undefined;
@@ -111,7 +111,7 @@ const wordsOfUsage = remembered((usage: string) => {
   };
 });
 
-function wordFault({ words, section }: Statement): Fault | undefined {
+function wordFault({ words, section }: Wording): Fault | undefined {
   const [keyword = '', second = ''] = words;
   const isGlobal = section.keyword === 'global';
   const seconds = SECOND.get(isGlobal ? `global ${keyword}` : keyword)?.split(' ');
@@ -191,7 +191,7 @@ function smallFault({ section, words, line }: Statement): Fault | undefined {
   return keyword === 'user' && !isKind ? [0, 'behind the name of a user comes `password`, `insecure-password` or `groups`'] : undefined; // prettier-ignore
 }
 
-function misread({ words }: Statement): Fault | undefined {
+function misread({ words }: Wording): Fault | undefined {
   const [keyword = '', second = ''] = words;
   const last = words.length - 1;
   if (keyword === 'cookie') return COOKIE_MODE.test(second) ? [1, `\`${second}\` is taken for the name of the cookie, and none is set: write \`cookie SERVERID ${second}\``] : undefined;
@@ -207,6 +207,6 @@ function misread({ words }: Statement): Fault | undefined {
 function secondValues(file: Statement['file']): readonly Hit[] {
   return sectionsOf(file, 'global').flatMap(({ lines }) => ['user', 'group', 'chroot', 'pidfile'].flatMap((keyword) => {
     const [first, ...later] = lines.filter((line) => line.keyword === keyword && !line.conditional);
-    return later.filter(({ words }) => words[1]?.text !== first?.words[1]?.text).map((line) => hit(file, line, `the first ${keyword} counts, on line ${first?.line ?? 0}`));
+    return later.filter((each) => each.texts[1] !== first?.texts[1]).map((line) => hit(file, line, `the first ${keyword} counts, on line ${first?.line ?? 0}`));
   })); // prettier-ignore
 }

@@ -6,8 +6,16 @@ import { grouped } from '../../../lib/grouped.ts';
 import type { Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { faults, hasGlobal, sectionsOf, standsAlone, statements, texts } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
+import {
+  faults,
+  hasGlobal,
+  sectionsOf,
+  standsAlone,
+  statements,
+  texts,
+  wordFaults,
+} from '../../views/haproxy-statements.ts';
+import type { Fault, Wording } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
 import { effective, has, modeOf, parameter, proxies, serverProxies } from '../../views/proxies.ts';
 import type { Proxy, Server } from '../../views/proxies.ts';
@@ -24,7 +32,7 @@ const rules: readonly Rule[] = [
     title: 'A step of a check that HAProxy cannot read',
     explanation: 'HAProxy refuses the file: after the next restart nothing behind it answers.',
     remediation: 'Write `http-check send meth GET uri /PATH` and `http-check expect status 200`, or `tcp-check expect string TEXT`.',
-    evaluate: (estate) => faults(statements(estate, 'http-check', 'tcp-check'), stepFault),
+    evaluate: (estate) => wordFaults(estate, ['http-check', 'tcp-check'], stepFault),
   },
   {
     id: 'HA88', letter: 'M', effect: 'outage', source: `${MANUAL}: sni, check-sni; https://github.com/haproxy/haproxy/issues/795`,
@@ -82,7 +90,7 @@ const rules: readonly Rule[] = [
     title: 'A redirect to a host name without a scheme',
     explanation: 'Clients take it for a path on the same host: 404, or "too many redirects".',
     remediation: 'Write `https://` before the name.',
-    evaluate: (estate) => faults(statements(estate, 'redirect', 'http-request'), ({ words }) => {
+    evaluate: (estate) => wordFaults(estate, ['redirect', 'http-request'], ({ words }) => {
       const index = words.indexOf('redirect') > 1 || !words.includes('redirect') ? 0 : words.findIndex((word) => word === 'location' || word === 'prefix') + 1;
       const target = words[index] ?? '';
       return index > 0 && /^(?:www\.|%\[(?:req\.)?hdr\(host\)\]|[\w.-]+\.(?:com|org|net|local)(?:[/%]|$))/i.test(target) ? [index, `\`${target}\` has no scheme`] : undefined;
@@ -92,7 +100,7 @@ const rules: readonly Rule[] = [
 
 export default rules;
 
-function stepFault({ words }: Statement): Fault | undefined {
+function stepFault({ words }: Wording): Fault | undefined {
   const [keyword = '', step = '', first, , second = ''] = words;
   if (!STEPS.test(step)) return [1, `\`${step}\` is no step of ${keyword}; there are connect, send and expect`];
   if (first === undefined) return undefined;

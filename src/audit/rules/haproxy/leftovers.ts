@@ -1,10 +1,11 @@
 // HA: what is written and has no effect: a choice made too early, a header on the wrong side, parts that nothing uses.
 // Manual: https://docs.haproxy.org/3.0/configuration.html
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { faults, sectionsOf, standsAlone, statements, texts } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
+import { sectionsOf, standsAlone, texts, wordFaults } from '../../views/haproxy-statements.ts';
+import type { Fault, Wording } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
 import { effective, milliseconds, modeOf, proxies } from '../../views/proxies.ts';
 import type { Proxy } from '../../views/proxies.ts';
@@ -36,7 +37,7 @@ const rules: readonly Rule[] = [
     title: 'A header is set on the wrong side',
     explanation: '`http-request` changes what the server gets, `http-response` what the client gets: the one who should read it never does.',
     remediation: 'Exchange `http-request` and `http-response` in this line.',
-    evaluate: (estate) => faults(statements(estate, 'http-request', 'http-response'), ({ words: [keyword, action = '', name = ''] }) =>
+    evaluate: (estate) => wordFaults(estate, ['http-request', 'http-response'], ({ words: [keyword, action = '', name = ''] }) =>
       /^(?:set|add)-header$/.test(action) && (keyword === 'http-request' ? FOR_CLIENTS : FOR_SERVERS).test(name) ? [0, `${name} is for the ${keyword === 'http-request' ? 'client' : 'server'}`] : undefined),
   },
   {
@@ -44,7 +45,7 @@ const rules: readonly Rule[] = [
     title: 'A new value does not come out as it is meant',
     explanation: 'The service or the client gets the name of an expression as text, or a path without its slash: 400 or 404.',
     remediation: 'Write expressions as `%[src]`, and only behind `http-request`. Cut a prefix with `http-request replace-path ^/api/?(.*) /\\1`.',
-    evaluate: (estate) => faults(statements(estate, 'http-request', 'redirect'), unmeant),
+    evaluate: (estate) => wordFaults(estate, ['http-request', 'redirect'], unmeant),
   },
   {
     id: 'HB25', letter: 'L', effect: 'errors', source: `${MANUAL}: bind`,
@@ -53,7 +54,7 @@ const rules: readonly Rule[] = [
     remediation: 'Unless that is meant, write `bind *:PORT` or the floating address.',
     evaluate: (estate) => estate.of('haproxy').filter((file) => standsAlone(estate, file)).flatMap((file) => {
       const binds = ['frontend', 'listen'].flatMap((keyword) => sectionsOf(file, keyword)).flatMap((section) => linesOf(section, 'bind'));
-      return binds.every(({ words }) => /^(?:127\.0\.0\.1|localhost):\d+$/.test(words[1]?.text ?? '')) ? binds.slice(0, 1).map((line) => hit(file, line, 'other hosts cannot reach this address')) : [];
+      return binds.every((each) => /^(?:127\.0\.0\.1|localhost):\d+$/.test(each.texts[1] ?? '')) ? binds.slice(0, 1).map((line) => hit(file, line, 'other hosts cannot reach this address')) : [];
     }),
   },
 ]; // prettier-ignore
@@ -69,18 +70,23 @@ function hasty(proxy: Proxy): readonly Hit[] {
   const word = asked.find(({ text }) => OF_HTTP.test(text));
   if (delay === undefined) return word === undefined || passes ? [] : [hit(file, word, `${proxy.name} asks ${word.text} in mode tcp`)]; // prettier-ignore
   if (word === undefined && !asked.some(({ text }) => OF_HELLO.test(text))) return [];
-  const wait = milliseconds(delay.words[2]?.text) ?? Infinity;
+  const wait = milliseconds(delay.texts[2]) ?? Infinity;
   if (wait < SHORTEST_WAIT_MS) return [hit(file, delay, `HAProxy waits ${wait} ms only`)];
   const [first] = linesOf(section, 'tcp-request', 'content');
   return first !== undefined && texts(first).join(' ') === 'tcp-request content accept' ? [hit(file, first, 'accept without a condition ends the wait at once')] : []; // prettier-ignore
 }
 
 function unused(file: Proxy['file']): readonly Hit[] {
-  const named = namedIn(file);
-  const agents = named.has('spoe');
-  const backends = sectionsOf(file, 'backend').filter((section) => !agents && linesOf(section, 'server').length > 0 && linesOf(section, 'disabled').length === 0); // prettier-ignore
+  const used = new Set(
+    flatMapped(file.document.sections, (section) =>
+      linesOf(section, 'default_backend').concat(linesOf(section, 'use_backend')),
+    ).map((line) => line.texts[1]),
+  );
+  const backends = sectionsOf(file, 'backend').filter((section) => !used.has(section.name) && linesOf(section, 'server').length > 0 && linesOf(section, 'disabled').length === 0); // prettier-ignore
   const peers = sectionsOf(file, 'peers').filter((section) => linesOf(section, 'table').length === 0);
-  return [...backends, ...peers].filter(({ name }) => name !== undefined && !named.has(name)).map((section) => hit(file, section, `no line names ${section.keyword} ${section.name ?? ''}`)); // prettier-ignore
+  if (backends.length + peers.length === 0) return [];
+  const named = namedIn(file);
+  return [...(named.has('spoe') ? [] : backends), ...peers].filter(({ name }) => name !== undefined && !named.has(name)).map((section) => hit(file, section, `no line names ${section.keyword} ${section.name ?? ''}`)); // prettier-ignore
 }
 
 /** Every word that may refer to a section, also as the argument of a fetch. */
@@ -95,7 +101,7 @@ function namedIn({ document }: Proxy['file']): ReadonlySet<string> {
   return named;
 }
 
-function unmeant({ words }: Statement): Fault | undefined {
+function unmeant({ words }: Wording): Fault | undefined {
   const [keyword, action = '', first = '', second = ''] = words;
   if (keyword === 'redirect') return first.includes('%[') ? [2, '`redirect` does not compute %[…]; `http-request redirect` does'] : undefined; // prettier-ignore
   if (/^(?:set|add)-header$/.test(action)) return /^(?:src|dst_port|(?:req\.)?hdr\([\w-]+\))$/.test(second) ? [3, `${second} is sent as text: write %[${second}]`] : undefined; // prettier-ignore

@@ -1,7 +1,8 @@
 // HA: what a proxy section lacks or says twice, and lines for which HAProxy does not start.
 // Manual: https://docs.haproxy.org/3.0/configuration.html
-import type { HaproxyPlacedWord } from '../../../formats/haproxy-cfg-read.ts';
-import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
+import type { HaproxyLine, HaproxyPlacedWord } from '../../../formats/haproxy-cfg-read.ts';
+import { expands, linesOf } from '../../../formats/haproxy-cfg-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule, RuleResult } from '../../rule.ts';
@@ -44,7 +45,7 @@ const rules: readonly Rule[] = [
     title: 'A time-out is missing',
     explanation: 'Whoever hangs, client or server, keeps its connection for ever: one day there are none left, and the proxy answers nobody.',
     remediation: 'Write `timeout connect 5s`, `timeout client 1m` and `timeout server 1m` in defaults.',
-    evaluate: (estate) => proxies(estate, Object.keys(TIMEOUTS)).flatMap((proxy): readonly RuleResult[] => {
+    evaluate: (estate) => flatMapped(proxies(estate, Object.keys(TIMEOUTS)), (proxy): readonly RuleResult[] => {
       const missing = (TIMEOUTS[proxy.section.keyword] ?? []).filter((name) => effective(proxy, 'timeout', name).length === 0 && effective(proxy, OLD_TIMEOUTS[name] ?? '').length === 0);
       if (missing.length === 0) return [];
       if (isFragment(proxy)) return [{ missing: 'the defaults section of HAProxy (haproxy.cfg): whether there are time-outs' }];
@@ -164,7 +165,7 @@ function ignoredLines(estate: Estate): readonly Hit[] {
 
 /** Without a line of its mode, only where no defaults elsewhere can give one. */
 function isTcp(proxy: Proxy): boolean {
-  const mode = effective(proxy, 'mode').at(-1)?.words[1]?.text;
+  const mode = effective(proxy, 'mode').at(-1)?.texts[1];
   return mode === undefined ? proxy.whole && (proxy.defaults?.arguments.length ?? 0) === 0 : mode === 'tcp';
 }
 
@@ -213,14 +214,15 @@ function isFragment({ defaults, whole }: Proxy): boolean {
 }
 
 function bindFaults({ file, section }: Proxy): readonly Hit[] {
-  return linesOf(section, 'bind').flatMap(({ words: [, target, ...rest] }) => {
-    if (target === undefined || target.expands || rest.some(({ expands }) => expands)) return [];
+  return flatMapped(linesOf(section, 'bind'), (line) => {
+    const target = line.texts[1];
+    if (target === undefined || line.texts.some((_, index) => expands(line, index))) return [];
     // `<Virtual IP>:80` of a guide: TY07 says what is wrong.
     // An address takes `${PORT}` without quotes too.
-    if (target.text.startsWith('<') || /\$|^\[[^\]]*$|:(?:[xX*]+|PORT|port|<\w+>)$/.test(target.text)) return [];
-    if (target.text.split(',').some((address) => !hasPort(address)))
-      return [hit(file, target, `${target.text} names no port`)];
-    const fault = certificateFault(rest);
+    if (target.startsWith('<') || /\$|^\[[^\]]*$|:(?:[xX*]+|PORT|port|<\w+>)$/.test(target)) return [];
+    if (target.split(',').some((address) => !hasPort(address)))
+      return [hit(file, line.words[1] ?? line, `${target} names no port`)];
+    const fault = certificateFault(line);
     // It names the certificates for all listeners of its section.
     if (fault?.text === 'ssl' && linesOf(section, 'ssl-f-use').length > 0) return [];
     return fault === undefined ? [] : [hit(file, fault, 'no certificate is named for this listener')];
@@ -233,9 +235,8 @@ function hasPort(address: string): boolean {
 }
 
 /** The word to point at. */
-function certificateFault(words: readonly HaproxyPlacedWord[]): HaproxyPlacedWord | undefined {
-  const ssl = words.find(({ text }) => text === 'ssl');
-  const crt = words.findIndex(({ text }) => text === 'crt');
-  if (crt >= 0 && words[crt + 1] === undefined) return words[crt];
-  return words.some(({ text }) => CERTIFICATES.includes(text)) ? undefined : ssl;
+function certificateFault(line: HaproxyLine): HaproxyPlacedWord | undefined {
+  const ssl = line.texts.indexOf('ssl', 2);
+  if (line.texts.indexOf('crt', 2) === line.texts.length - 1) return line.words.at(-1);
+  return ssl < 0 || CERTIFICATES.some((word) => line.texts.includes(word, 2)) ? undefined : line.words[ssl];
 }

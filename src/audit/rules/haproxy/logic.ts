@@ -5,7 +5,7 @@ import { CUT_OFF } from '../../balancer-fragments.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { alternatives, comparisons, firstOfEach, mention, methodOf, ownComparisons, valuesOf } from '../../views/haproxy-conditions.ts'; // prettier-ignore
-import { faults, statements, texts } from '../../views/haproxy-statements.ts';
+import { faults, statements, texts, wordFaults } from '../../views/haproxy-statements.ts';
 import type { Fault, Statement } from '../../views/haproxy-statements.ts';
 
 const MANUAL = 'HAProxy configuration manual';
@@ -33,8 +33,9 @@ const rules: readonly Rule[] = [
     remediation: 'If both must hold, give each line a name of its own, and write both names in the rule: `if is_host is_path`.',
     evaluate: (estate) => faults(statements(estate, 'acl'), ({ section, line, words }) => {
       const first = linesOf(section, 'acl', words[1] ?? '')[0];
-      const [one = '', other = ''] = [first?.words[2]?.text, words[2]];
-      const mixed = first !== line && ((OF_HOST.test(one) && OF_PATH.test(other)) || (OF_PATH.test(one) && OF_HOST.test(other)));
+      if (first === line) return undefined;
+      const [one = '', other = ''] = [first?.texts[2], words[2]];
+      const mixed = ((OF_HOST.test(one) && OF_PATH.test(other)) || (OF_PATH.test(one) && OF_HOST.test(other)));
       return mixed ? [1, `${words[1] ?? ''} is ${one} or ${other}, not both`] : undefined;
     }),
   },
@@ -43,7 +44,7 @@ const rules: readonly Rule[] = [
     title: 'A term holds for one side of "or" only',
     explanation: 'A space means "and", and binds closer than `or`: `a or b c` is a, or else both b and c.',
     remediation: 'If the term is meant for all, repeat it: `if a c or b c`.',
-    evaluate: (estate) => faults(statements(estate, ...RULES), ({ words }) => {
+    evaluate: (estate) => wordFaults(estate, RULES, ({ words }) => {
       if (!words.some((word) => /^(?:or|\|\|)$/i.test(word))) return undefined;
       const all = alternatives(words);
       const [long, ...more] = all.filter((terms) => terms.length > 1);
@@ -97,7 +98,7 @@ const rules: readonly Rule[] = [
     title: 'A value that this kind of comparison does not find',
     explanation: 'HAProxy takes the line, and the ACL matches nothing, or far more than is meant.',
     remediation: 'Write `path_beg /api/` for all below a path, `path_end .jpg` for a kind of file, `hdr_end(host) -i .example.org` for all names of a domain, and `url_param(NAME)` for the query.',
-    evaluate: (estate) => faults(statements(estate, 'acl', ...RULES), ({ words }) => firstOf(ownComparisons(words), valueFault)),
+    evaluate: (estate) => wordFaults(estate, ['acl', ...RULES], ({ words }) => firstOf(ownComparisons(words), valueFault)),
   },
   {
     id: 'HB34', letter: 'M', effect: 'errors', source: `${MANUAL}: url, replace-uri; tried with HAProxy 3.0`,
@@ -122,7 +123,7 @@ const rules: readonly Rule[] = [
     title: 'A rule for the answer reads what only the request had',
     explanation: 'The request is gone by then. A variable of scope req is empty; for a header or path newer releases refuse the file.',
     remediation: 'Keep it: `http-request set-var(txn.NAME) req.hdr(NAME)`, then write `%[var(txn.NAME)]`.',
-    evaluate: (estate) => faults(statements(estate, 'http-response', 'http-after-response'), ({ words }) => {
+    evaluate: (estate) => wordFaults(estate, ['http-response', 'http-after-response'], ({ words }) => {
       const index = words.findIndex((word) => /\bvar\(req\.|%\[(?:req\.f?hdr\(|req\.cook\(|(?:path|url|query)[\],])/.test(word));
       return index < 0 ? undefined : [index, `${words[index] ?? ''} is of the request`];
     }),
@@ -182,7 +183,9 @@ function firstOf<T>(all: readonly T[], judge: (each: T) => string | undefined): 
 }
 
 function valueFault(comparison: readonly string[]): string | undefined {
-  const [fetch = ''] = comparison;
+  const fetch = comparison[0] ?? '';
+  // Each of these faults has one of these signs.
+  if (!comparison.some((word) => /^\.|[*?[]/.test(word))) return undefined;
   const method = methodOf(comparison);
   const say = (pattern: RegExp, text: string): string | undefined => {
     const value = valuesOf(comparison).find((each) => pattern.test(each));

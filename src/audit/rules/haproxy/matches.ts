@@ -7,7 +7,7 @@ import { remembered } from '../../../lib/remembered.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { mention } from '../../views/haproxy-conditions.ts';
-import { faults, statements, texts } from '../../views/haproxy-statements.ts';
+import { texts, wordFaults } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
 import { proxies } from '../../views/proxies.ts';
 import type { Proxy } from '../../views/proxies.ts';
@@ -37,7 +37,7 @@ const rules: readonly Rule[] = [
     title: 'An ACL that does not compare what it seems to',
     explanation: 'HAProxy takes the line, and each word behind the flags as a value, letter for letter: requests go to the wrong backend, or get 503.',
     remediation: 'Write one comparison in each acl: flags first, then the values with spaces between them. Combine ACLs in the rule: `if A B`. For `*.example.org` write `hdr_end(host) -i .example.org`.',
-    evaluate: (estate) => faults(statements(estate, 'acl', 'use_backend', 'use-server', 'redirect', 'http-request'), ({ words }) => {
+    evaluate: (estate) => wordFaults(estate, ['acl', 'use_backend', 'use-server', 'redirect', 'http-request'], ({ words }) => {
       const message = (words[0] === 'acl' ? [words.slice(2)] : braced(words)).map(misreading).find((each) => each !== undefined);
       return message === undefined ? undefined : [0, message];
     }),
@@ -82,7 +82,8 @@ function testOf(words: readonly string[]): Test | undefined {
   const subject = (['path', 'sni', 'host'] as const).find((name) => found[name] !== undefined);
   let start = 0;
   while (rest[start]?.startsWith('-') === true && rest[start - 1] !== '--') start += /^-[mfu]$/.test(rest[start] ?? '') ? 2 : 1; // prettier-ignore
-  const [flags, values] = [rest.slice(0, start), rest.slice(start)];
+  const flags = rest.slice(0, start);
+  const values = rest.slice(start);
   const method = flags.includes('-m') ? flags[flags.lastIndexOf('-m') + 1] : found['method'];
   const open = flags.some((flag) => /^-[fu-]$/.test(flag)) || values.some((value) => value.includes('$'));
   const converted = found['converter'] !== undefined;
@@ -90,7 +91,7 @@ function testOf(words: readonly string[]): Test | undefined {
 }
 
 function misreading(words: readonly string[]): string | undefined {
-  const [fetch = ''] = words;
+  const fetch = words[0] ?? '';
   const test = testOf(words);
   const operator = test !== undefined || /^(?:method|hdr)/.test(fetch) ? words.find((word) => /^(?:AND|and|&&|\|\|)$/.test(word)) : undefined; // prettier-ignore
   if (operator !== undefined) return `\`${operator}\` and all behind it are further values of ${fetch}, not a second condition`; // prettier-ignore
@@ -143,13 +144,13 @@ function portless(proxy: Proxy): readonly Hit[] {
 /** The terms of a condition that all must hold, each with its alternatives; nothing for `or`, `unless` and `!`. */
 function termsOf(section: HaproxyReadSection, line: HaproxyLine): readonly (readonly (Test | undefined)[])[] {
   const words = texts(line).slice(3);
-  if (line.conditional || line.words[2]?.text !== 'if' || words.some((word) => /^(?:or$|\|\|$|!)/i.test(word))) return []; // prettier-ignore
+  if (line.conditional || line.texts[2] !== 'if' || words.some((word) => /^(?:or$|\|\|$|!)/i.test(word))) return []; // prettier-ignore
   const names = words.filter((word, index) => word !== '}' && words.lastIndexOf('{', index) <= words.lastIndexOf('}', index)); // prettier-ignore
   return [...names.map((name) => testsNamed(section, name)), ...braced(words).map((each) => [testOf(each)])];
 }
 
 function shadowed({ file, section }: Proxy): readonly Hit[] {
-  const choices = linesOf(section, 'use_backend').slice(0, MOST_RULES).map((line) => ({ line, name: line.words[1]?.text ?? '', terms: termsOf(section, line) })); // prettier-ignore
+  const choices = linesOf(section, 'use_backend').slice(0, MOST_RULES).map((line) => ({ line, name: line.texts[1] ?? '', terms: termsOf(section, line) })); // prettier-ignore
   const firsts = new Map(choices.toReversed().flatMap((each) => valuesIn(each.terms).map((value) => [value, each])));
   const fixed = choices.filter(({ name, terms }) => !name.includes('%[') && terms.length > 0);
   const loose = fixed.filter(({ terms }) => terms.some((tests) => tests.some((test) => test?.method !== 'str')));

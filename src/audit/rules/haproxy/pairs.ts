@@ -4,8 +4,8 @@ import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import { CUT_OFF } from '../../balancer-fragments.ts';
 import type { Rule } from '../../rule.ts';
 import { firstOfEach, inForce, isShort, mention } from '../../views/haproxy-conditions.ts';
-import { faults, sectionsOf, statements, texts } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
+import { faults, sectionsOf, statements, texts, worded } from '../../views/haproxy-statements.ts';
+import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 import { milliseconds } from '../../views/proxies.ts';
 
 const MANUAL = 'HAProxy configuration manual';
@@ -37,8 +37,7 @@ const rules: readonly Rule[] = [
     title: 'One of two settings that belong together',
     explanation: 'Unless the other one stands in a part that is not shown, the line does nothing, or HAProxy refuses it.',
     remediation: 'Add what is named.',
-    evaluate: (estate) => faults(statements(estate, 'compression', 'http-request', 'http-response', 'unique-id-header', 'load-server-state-from-file', 'server', 'server-template', 'balance', 'http-check'), (statement) => {
-      if (statement.words[0] === 'server' && !statement.words.includes('agent-check') && statement.words[2]?.startsWith('_') !== true) return undefined;
+    evaluate: (estate) => faults(worded(estate, ['compression', 'http-request', 'http-response', 'unique-id-header', 'load-server-state-from-file', 'server', 'server-template', 'balance', 'http-check'], isHalf), (statement) => {
       const text = statement.words.join(' ');
       const half = HALVES.find(([pattern, isThere]) => pattern.test(text) && !isThere(statement));
       return half === undefined || estate.hostOf(statement.file).of('haproxy').length > 1 ? undefined : [0, `it needs \`${half[2]}\``];
@@ -52,7 +51,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => faults(statements(estate, 'http-request'), (statement) => {
       const [, action = '', name = ''] = statement.words;
       if (/^(?:add|set)-header$/.test(action) && /^x-forwarded-for$/i.test(name)) return inForce(statement, 'option', 'forwardfor').at(-1)?.words.length === 2 ? [2, 'option forwardfor adds it once more'] : undefined;
-      const removed = (): boolean => linesOf(statement.section, 'http-request', 'del-header').some(({ words }) => words[2]?.text.toLowerCase() === name.toLowerCase());
+      const removed = (): boolean => linesOf(statement.section, 'http-request', 'del-header').some((each) => each.texts[2]?.toLowerCase() === name.toLowerCase());
       // Deployers add these on purpose, where no other proxy stands in front.
       const meant = /^x-forwarded-p/i.test(name) && !isShort(statement);
       return action === 'add-header' && SINGLE.test(name) && !meant && !removed() ? [1, `a request that has ${name} then has two`] : undefined;
@@ -76,7 +75,7 @@ const rules: readonly Rule[] = [
     title: 'Certificates are not checked as it seems',
     explanation: 'Without `verify` on its bind line HAProxy asks no client for a certificate. ssl_c_verify is 0 also for a client that sent none. `verify none` on a server line switches verifyhost off.',
     remediation: 'Write `ca-file CA verify required`; with `verify optional` ask `{ ssl_c_used } { ssl_c_verify 0 }`.',
-    evaluate: (estate) => faults(statements(estate, 'bind', 'server'), certificateFault),
+    evaluate: (estate) => faults(worded(estate, ['bind', 'server'], ({ words }) => words.includes('ssl')), certificateFault),
   },
   {
     id: 'HB42', letter: 'H', effect: 'errors', source: `${MANUAL}: bind, crt`,
@@ -153,7 +152,6 @@ export default rules;
 
 function certificateFault(statement: Statement): Fault | undefined {
   const { words } = statement;
-  if (!words.includes('ssl')) return undefined;
   const verify = words.includes('verify') ? words[words.indexOf('verify') + 1] : undefined;
   if (words[0] === 'server') return verify === 'none' && words.includes('verifyhost') ? [words.indexOf('verifyhost'), 'verifyhost does nothing with `verify none`'] : undefined; // prettier-ignore
   if (verify === undefined) return readsCertificate(statement) && !asksCertificate(statement) ? [0, 'no `verify`: all ssl_c_ values are empty'] : undefined; // prettier-ignore
@@ -177,7 +175,7 @@ function trackFault({ section, line, words: [, action = ''] }: Statement): Fault
   if (!action.startsWith('track-sc')) return undefined;
   const [first] = linesOf(section, 'http-request', action);
   // A key that the request lacks is passed over; an address it always has.
-  if (first === undefined || first === line || first.words[2]?.text !== 'src' || texts(first).some((word) => word === 'if' || word === 'unless')) return undefined; // prettier-ignore
+  if (first === undefined || first === line || first.texts[2] !== 'src' || texts(first).some((word) => word === 'if' || word === 'unless')) return undefined; // prettier-ignore
   return [1, `line ${first.line} has taken ${action} already`];
 }
 
@@ -194,5 +192,11 @@ function serverFault({ section, words }: Statement): Fault | undefined {
 }
 
 function chrootOf(file: Statement['file']): string | undefined {
-  return sectionsOf(file, 'global').flatMap((section) => linesOf(section, 'chroot'))[0]?.words[1]?.text;
+  return sectionsOf(file, 'global').flatMap((section) => linesOf(section, 'chroot'))[0]?.texts[1];
+}
+
+function isHalf({ words }: Wording): boolean {
+  if (words[0] === 'server' && !words.includes('agent-check') && words[2]?.startsWith('_') !== true) return false;
+  const text = words.join(' ');
+  return HALVES.some(([pattern]) => pattern.test(text));
 }

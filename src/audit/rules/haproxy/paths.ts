@@ -15,6 +15,7 @@ import {
   standsAlone,
   statements,
   texts,
+  worded,
 } from '../../views/haproxy-statements.ts';
 import type { Fault, Statement } from '../../views/haproxy-statements.ts';
 import { bindLines, bindsOfProxy, boundOn, boundPorts } from '../../views/listeners.ts';
@@ -22,7 +23,6 @@ import {
   effective,
   entrances,
   has,
-  isWritten,
   modeOf,
   parameter,
   proxies,
@@ -54,7 +54,7 @@ const rules: readonly Rule[] = [
     explanation: REFUSED,
     remediation: 'Add what is named, or write its name as it stands in its own line.',
     missesLines: true,
-    evaluate: (estate) => faults(statements(estate, ...(isWritten(estate, 'resolvers') ? ['server', 'default-server'] : []), 'stick-table', 'stick', 'option', 'acl', 'http-request').filter(({ file }) => standsAlone(estate, file)), lostReference),
+    evaluate: (estate) => faults(worded(estate, ['server', 'default-server', 'stick-table', 'stick', 'option', 'acl', 'http-request'], ({ file, words }) => standsAlone(estate, file) && words.some((word) => /^(?:resolvers|stick|external-check|http_auth)/.test(word))), lostReference),
   },
   {
     id: 'HA70', letter: 'H', effect: 'outage', source: `${MANUAL}: bind, default_backend; "has no 'bind' directive"`,
@@ -131,7 +131,6 @@ function lostReference({ file, section, words }: Statement): Fault | undefined {
   if (keyword === 'stick')
     return words.includes('table') || linesOf(section, 'stick-table').length > 0 ? undefined : [0, 'this section has no stick-table']; // prettier-ignore
   if (keyword === 'acl' || keyword === 'http-request') {
-    if (!words.some((word) => word.startsWith('http_auth'))) return undefined;
     const lists = words.map((word) => /^http_auth(?:_group)?\((.+)\)$/.exec(word)?.[1]);
     const index = lists.findIndex((name) => name !== undefined && lacks('userlist', name));
     return index < 0 ? undefined : [index, `there is no userlist ${lists[index] ?? ''}`];
@@ -166,7 +165,8 @@ function deadEnds(estate: Estate): readonly Hit[] {
 
 function plainListeners(proxy: Proxy): readonly Hit[] {
   return flatMapped(bindLines(proxy), (line) => {
-    const [, target = '', ...rest] = texts(line);
+    const target = line.texts[1] ?? '';
+    const rest = line.texts.slice(2);
     if (rest.includes('ssl'))
       return /^[^,]*:80$/.test(target) ? [hit(proxy.file, line, `${target} wants TLS, and clients send plain HTTP to port 80`)] : []; // prettier-ignore
     if (rest.includes('crt')) return [hit(proxy.file, line, `${target} has a certificate and not the word \`ssl\``)];
@@ -212,5 +212,5 @@ function isUnlogged(proxy: Proxy): boolean {
   const globals = sectionsOf(proxy.file, 'global');
   if (!wanted || globals.length === 0 || lines.some(({ modifier }) => modifier !== undefined)) return false;
   const central = hasGlobal(proxy.file, 'log');
-  return lines.every(({ words }) => words[1]?.text === 'global' && !central);
+  return lines.every((each) => each.texts[1] === 'global' && !central);
 }

@@ -2,6 +2,7 @@
 // Manual: https://docs.haproxy.org/3.0/configuration.html
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import { leafFacts } from '../../../lib/certificate-facts.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { AuditFile, Estate } from '../../estate.ts';
 import { iniOption, unitName } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -25,8 +26,8 @@ const rules: readonly Rule[] = [
       if (vips.size === 0) return [];
       const binds = host.of('haproxy').flatMap((file) => file.document.sections.flatMap((section) => linesOf(section, 'bind').map((line) => ({ file, line }))));
       return binds.flatMap(({ file, line }): readonly RuleResult[] => {
-        const address = (line.words[1]?.text ?? '').replace(/:\d+$/, '').replaceAll(/[[\]]/g, '');
-        if (!vips.has(address) || line.words.some(({ text }) => text === 'transparent')) return [];
+        const address = (line.texts[1] ?? '').replace(/:\d+$/, '').replaceAll(/[[\]]/g, '');
+        if (!vips.has(address) || line.texts.includes('transparent')) return [];
         const key = address.includes(':') ? 'net.ipv6.ip_nonlocal_bind' : 'net.ipv4.ip_nonlocal_bind';
         if (host.sysctl(key)?.option.value === '1') return [];
         if (host.of('sysctl').length === 0) return [{ missing: 'the sysctl files of the host' }];
@@ -62,11 +63,11 @@ const rules: readonly Rule[] = [
     title: 'No second try on another server',
     explanation: 'Until a dead server is marked down, its share of the requests fails.',
     remediation: 'Write `option redispatch 1` and `retries 3` in defaults.',
-    evaluate: (estate) => serverProxies(estate).flatMap((proxy): readonly RuleResult[] => {
+    evaluate: (estate) => flatMapped(serverProxies(estate), (proxy): readonly RuleResult[] => {
       if (serversOf(proxy).length < 2) return [];
       const option = effective(proxy, 'option', 'redispatch').at(-1);
       const retries = effective(proxy, 'retries').at(-1);
-      if (retries?.words[1]?.text === '0') return [hit(proxy.file, retries, `${proxy.name} never tries again`)];
+      if (retries?.texts[1] === '0') return [hit(proxy.file, retries, `${proxy.name} never tries again`)];
       if (option === undefined && !proxy.whole && proxy.defaults === undefined) return [{ missing: 'the defaults section of HAProxy (haproxy.cfg): whether it has option redispatch' }];
       return option === undefined || option.modifier === 'no' ? [hit(proxy.file, option ?? proxy.section, `${proxy.name} has no option redispatch`)] : [];
     }),
@@ -79,11 +80,11 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => estate.of('haproxy').flatMap((file) => {
       const line = globalLine(file, 'maxconn');
       if (line === undefined) return [];
-      const limit = Number(line?.words[1]?.text);
-      const own = proxies(estate, ['frontend', 'listen']).filter((proxy) => proxy.file === file);
-      const sum = own.reduce((total, proxy) => total + Number(linesOf(proxy.section, 'maxconn').at(-1)?.words[1]?.text ?? 0), 0);
+      const limit = Number(line?.texts[1]);
+      const own = proxies(estate, ['frontend', 'listen'], 'maxconn').filter((proxy) => proxy.file === file);
+      const sum = own.reduce((total, proxy) => total + Number(linesOf(proxy.section, 'maxconn').at(-1)?.texts[1] ?? 0), 0);
       // What all inherit is no plan for the sum, but one of them alone must not take everything.
-      const alone = Math.max(0, ...own.map((proxy) => Number(effective(proxy, 'maxconn').at(-1)?.words[1]?.text ?? 0)));
+      const alone = own.reduce((most, proxy) => Math.max(most, Number(effective(proxy, 'maxconn').at(-1)?.texts[1] ?? 0)), 0);
       if (!(Math.max(sum, alone) > limit)) return [];
       return [hit(file, line, `maxconn is ${limit}, ${sum > limit ? `frontends add up to ${sum}` : `one frontend alone may take ${alone}`}`)];
     }),
@@ -97,7 +98,7 @@ const rules: readonly Rule[] = [
       const line = globalLine(file, 'maxconn');
       const limit = estate.of('unit').filter((unit) => unit.host === file.host && /haproxy/.test(unitName(unit))).map((unit) => iniOption(unit.document, 'Service', 'LimitNOFILE')).findLast((option) => option !== undefined);
       const files = Number(limit?.value.split(':')[0]);
-      const wanted = 2 * Number(line?.words[1]?.text);
+      const wanted = 2 * Number(line?.texts[1]);
       return line === undefined || !(files < wanted) ? [] : [hit(file, line, `maxconn needs ${wanted} files; LimitNOFILE is ${files}`)];
     }),
   },
@@ -108,7 +109,7 @@ const rules: readonly Rule[] = [
     remediation: 'Write `stats socket /run/haproxy/admin.sock mode 660 level admin` in global.',
     evaluate: (estate) => estate.of('haproxy').flatMap((file) => {
       const global = file.document.sections.find(({ keyword }) => keyword === 'global');
-      const admin = global !== undefined && linesOf(global, 'stats', 'socket').some(({ words }) => words.some(({ text }) => text === 'admin'));
+      const admin = global !== undefined && linesOf(global, 'stats', 'socket').some((each) => each.texts.includes('admin'));
       return admin || global === undefined ? [] : [hit(file, global, 'no stats socket of level admin')];
     }),
   },

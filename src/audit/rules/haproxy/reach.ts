@@ -3,8 +3,8 @@
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import type { Rule } from '../../rule.ts';
 import { firstOfEach, inForce, isShort, mention, portOf } from '../../views/haproxy-conditions.ts';
-import { faults, statements, texts } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
+import { faults, statements, texts, wordFaults, worded } from '../../views/haproxy-statements.ts';
+import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 import { lastCheck } from '../../views/proxies.ts';
 
 const MANUAL = 'HAProxy configuration manual';
@@ -46,11 +46,11 @@ const rules: readonly Rule[] = [
     explanation: '`option httpchk` says only how to check: a server without `check` always counts as up. A port with TLS answers a plain check with 400, and counts as down.',
     remediation: 'Write `check` on the server line; for a port with TLS `check check-ssl verify none`.',
     evaluate: (estate) => [
-      ...faults(statements(estate, 'server'), (statement) => {
-        if (!/:[68]443$/.test(statement.words[2] ?? '') || inForce(statement, 'mode').at(-1)?.words[1]?.text === 'http') return undefined;
+      ...faults(worded(estate, ['server'], ({ words }) => /:[68]443$/.test(words[2] ?? '')), (statement) => {
+        if (inForce(statement, 'mode').at(-1)?.texts[1] === 'http') return undefined;
         const all = wordsOf(statement);
         const plain = all.includes('check') && !all.some((word) => /^(?:ssl|check-ssl|port)$/.test(word)) && linesOf(statement.section, 'http-check', 'connect').length === 0;
-        return plain && lastCheck(statement.section)?.words[1]?.text === 'httpchk' ? [0, `${statement.words[1] ?? ''} is asked without TLS`] : undefined;
+        return plain && lastCheck(statement.section)?.texts[1] === 'httpchk' ? [0, `${statement.words[1] ?? ''} is asked without TLS`] : undefined;
       }),
       // With several servers this is HA18.
       ...faults(statements(estate, 'option'), (statement) => {
@@ -101,7 +101,7 @@ const rules: readonly Rule[] = [
     explanation: 'It sees plain HTTP. Its links and redirects begin with http://, or it redirects to https without end.',
     remediation: 'Write `http-request set-header X-Forwarded-Proto https if { ssl_fc }`, and let the application trust that header.',
     evaluate: (estate) => faults(firstOfEach(statements(estate, 'bind').filter(({ words }) => words.includes('ssl'))), (statement) =>
-      isShort(statement) && inForce(statement, 'mode').at(-1)?.words[1]?.text === 'http' && hasPlainServer(statement) && !tellsScheme(statement) ? [0, 'no line sets X-Forwarded-Proto'] : undefined),
+      isShort(statement) && inForce(statement, 'mode').at(-1)?.texts[1] === 'http' && hasPlainServer(statement) && !tellsScheme(statement) ? [0, 'no line sets X-Forwarded-Proto'] : undefined),
   },
   {
     id: 'HB79', letter: 'M', effect: 'exposure', source: `${MANUAL}: ssl-default-server-options, ssl-default-bind-options`,
@@ -116,7 +116,7 @@ const rules: readonly Rule[] = [
     title: 'The text of a check has a space that is not escaped',
     explanation: 'The text ends there. Old releases send or expect its first word only; newer ones refuse the file.',
     remediation: 'Write a backslash before each space: `tcp-check send info\\ replication\\r\\n`.',
-    evaluate: (estate) => faults(statements(estate, 'tcp-check', 'http-check'), spaceFault),
+    evaluate: (estate) => wordFaults(estate, ['tcp-check', 'http-check'], spaceFault),
   },
 ]; // prettier-ignore
 
@@ -126,7 +126,7 @@ function wordsOf(statement: Statement): readonly string[] {
   return [...statement.words, ...inForce(statement, 'default-server').flatMap(texts)];
 }
 
-function spaceFault({ words }: Statement): Fault | undefined {
+function spaceFault({ words }: Wording): Fault | undefined {
   const [keyword, step, match = ''] = words;
   const at = keyword === 'tcp-check' && step === 'send' ? 3 : step === 'expect' && /^r?string$/.test(match) ? 4 : 0;
   const extra = at === 0 ? undefined : words[at];

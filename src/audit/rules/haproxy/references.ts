@@ -2,7 +2,8 @@
 // no longer take.
 // Manual: https://docs.haproxy.org/3.0/configuration.html
 import type { HaproxyLine, HaproxyReadSection } from '../../../formats/haproxy-cfg-read.ts';
-import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
+import { expands, linesOf } from '../../../formats/haproxy-cfg-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { AuditFile, Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule, RuleResult } from '../../rule.ts';
@@ -75,7 +76,7 @@ const rules: readonly Rule[] = [
     remediation: 'Give each server of a section a name of its own.',
     evaluate: (estate) => serverProxies(estate).flatMap((proxy) => {
       const known = new Map<string, Server>();
-      return serversOf(proxy).flatMap((server) => {
+      return flatMapped(serversOf(proxy), (server) => {
         const other = known.get(server.name);
         if (other === undefined) known.set(server.name, server);
         return other === undefined || server.line.conditional ? [] : [hit(proxy.file, server.line, `${server.name} is also the server on line ${other.line.line}`)];
@@ -94,7 +95,7 @@ const rules: readonly Rule[] = [
     title: 'Servers by names that only DNS knows',
     explanation: 'HAProxy does not start while one name cannot be resolved: after a power cut DNS often comes later, and with it the whole cloud.',
     remediation: 'Write addresses, put the names into /etc/hosts, or write `default-server init-addr last,libc,none` with a `resolvers` section.',
-    evaluate: (estate) => serverProxies(estate).flatMap((proxy) => serversOf(proxy).flatMap((server): readonly RuleResult[] => {
+    evaluate: (estate) => serverProxies(estate).flatMap((proxy) => flatMapped(serversOf(proxy), (server): readonly RuleResult[] => {
       if (!/^(?!localhost$)[a-z][\w.-]*$/i.test(server.address) || server.line.words[2]?.expands === true || has(server, 'init-addr')) return [];
       const host = estate.hostOf(proxy.file);
       if (host.of('hosts').length === 0) return [{ missing: '/etc/hosts of the hosts with HAProxy: whether it starts without DNS' }];
@@ -117,7 +118,7 @@ const rules: readonly Rule[] = [
     title: 'The admin socket listens on the network',
     explanation: 'It asks for no password: whoever reaches the port switches servers off or sends users elsewhere.',
     remediation: 'Write `stats socket /run/haproxy/admin.sock mode 660 level admin`.',
-    evaluate: (estate) => estate.of('haproxy').flatMap((file) => file.document.sections.filter(({ keyword }) => keyword === 'global').flatMap((section) => linesOf(section, 'stats', 'socket').filter(({ words }) => /^(?!(?:unix|abns)@)(?!.*(?:127\.0\.0\.1|localhost|\[::1\])).*:\d+$/.test(words[2]?.text ?? '')).map((line) => hit(file, line, `${line.words[2]?.text ?? ''} is open to the network`)))),
+    evaluate: (estate) => estate.of('haproxy').flatMap((file) => file.document.sections.filter(({ keyword }) => keyword === 'global').flatMap((section) => linesOf(section, 'stats', 'socket').filter((each) => /^(?!(?:unix|abns)@)(?!.*(?:127\.0\.0\.1|localhost|\[::1\])).*:\d+$/.test(each.texts[2] ?? '')).map((line) => hit(file, line, `${line.texts[2] ?? ''} is open to the network`)))),
   },
   {
     id: 'HA45', letter: 'C', effect: 'outage', source: 'Keystone api/discovery.py, Cinder api/versions.py: / answers 300 Multiple Choices; HAProxy configuration manual: http-check expect',
@@ -128,7 +129,7 @@ const rules: readonly Rule[] = [
       const asked = effective(proxy, 'option', 'httpchk').at(-1)?.words.slice(2).find(({ text }) => text.startsWith('/'))?.text;
       const sent = effective(proxy, 'http-check', 'send').length > 0;
       const expected = effective(proxy, 'http-check', 'expect').at(-1);
-      return sent || asked !== '/' || expected?.words[2]?.text !== 'status' || expected.words[3]?.text !== '200' ? [] : [hit(proxy.file, expected, /keystone|identity|cinder|volume|glance|image|heat|openstack/i.test(proxy.name) ? `${proxy.name} answers 300 at /` : `if ${proxy.name} is an API of OpenStack, as its port suggests, it answers 300 at /`)];
+      return sent || asked !== '/' || expected?.texts[2] !== 'status' || expected.texts[3] !== '200' ? [] : [hit(proxy.file, expected, /keystone|identity|cinder|volume|glance|image|heat|openstack/i.test(proxy.name) ? `${proxy.name} answers 300 at /` : `if ${proxy.name} is an API of OpenStack, as its port suggests, it answers 300 at /`)];
     }),
   },
 ]; // prettier-ignore
@@ -146,25 +147,27 @@ function lostBackends(estate: Estate): readonly Hit[] {
   return senders.flatMap((proxy) => {
     const names = known.get(proxy.process);
     // A frontend alone is a part of a file; HAProxy also reads several files as one.
-    if (names === undefined || isShortened(proxy.file) || estate.hostOf(proxy.file).of('haproxy').length > 1) return [];
+    if (names === undefined || estate.hostOf(proxy.file).of('haproxy').length > 1) return [];
     // Nor is a listen section that hands requests on, shown without any backend.
     if (!proxy.whole && proxy.defaults === undefined && sectionsOf(proxy.file, 'backend').length === 0) return [];
     const lines = [...linesOf(proxy.section, 'use_backend'), ...linesOf(proxy.section, 'default_backend')];
+    if (!lines.some((line) => isLost(line, names)) || isShortened(proxy.file)) return [];
     // A part of a file, with just the backends that the question is about: none is left over that could be meant.
-    if (!proxy.whole && proxy.defaults === undefined && names.size <= lines.length && [...names].every((name) => lines.some(({ words }) => words[1]?.text === name))) return []; // prettier-ignore
+    if (!proxy.whole && proxy.defaults === undefined && names.size <= lines.length && [...names].every((name) => lines.some((each) => each.texts[1] === name))) return []; // prettier-ignore
     // A part that ends with the frontend: its backend may be what comes next.
     const doubt = !proxy.whole && proxy.file.isCopy && proxy.file.document.sections.at(-1) === proxy.section ? { isUnsure: true as const } : {}; // prettier-ignore
-    return lines.filter((line) => isLost(line, names)).map((line) => hit(proxy.file, line, { message: `there is no backend ${line.words[1]?.text ?? ''}`, ...doubt })); // prettier-ignore
+    return lines.filter((line) => isLost(line, names)).map((line) => hit(proxy.file, line, { message: `there is no backend ${line.texts[1] ?? ''}`, ...doubt })); // prettier-ignore
   });
 }
 
-function isLost({ words: [, target] }: HaproxyLine, names: ReadonlySet<string>): boolean {
-  return target !== undefined && !target.expands && !target.text.includes('%[') && !names.has(target.text);
+function isLost(line: HaproxyLine, names: ReadonlySet<string>): boolean {
+  const target = line.texts[1];
+  return target !== undefined && !names.has(target) && !expands(line, 1) && !target.includes('%[');
 }
 
 function strangers(estate: Estate, file: AuditFile<'haproxy'>, section: HaproxyReadSection): readonly Hit[] {
   const host = estate.hostOf(file);
-  const peers = ['peer', 'server'].flatMap((word) => linesOf(section, word).map(({ words }) => words[1]?.text ?? ''));
+  const peers = ['peer', 'server'].flatMap((word) => linesOf(section, word).map((each) => each.texts[1] ?? ''));
   const named = hasGlobal(file, 'localpeer');
   // The directory that files came in may have any name; what the host itself says counts.
   const written = host.of('identity').some(({ name }) => name.endsWith('/hostname'));

@@ -5,8 +5,8 @@ import { lineOf } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { alternatives, comparisons, firstOfEach, mention, methodOf, ownComparisons, valuesOf } from '../../views/haproxy-conditions.ts'; // prettier-ignore
-import { faults, sectionsOf, statements, texts } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
+import { faults, sectionsOf, statements, texts, wordFaults } from '../../views/haproxy-statements.ts';
+import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 
 const MANUAL = 'HAProxy configuration manual';
 const FRIENDS = /^(?!.*(?:not|no_|non|un|dis|den|black|block)).*(?:allow|white_?list|trusted)/i;
@@ -19,7 +19,7 @@ const rules: readonly Rule[] = [
     title: 'A shorter prefix above takes the requests of a longer one',
     explanation: 'The first use_backend that matches wins, not the closest: the second backend gets nothing.',
     remediation: 'Put the rule with the longer path first.',
-    evaluate: (estate) => firstOfEach(statements(estate, 'use_backend')).flatMap(shadowed),
+    evaluate: (estate) => firstOfEach(statements(estate, 'use_backend')).filter(mention(/path|url/)).flatMap(shadowed),
   },
   {
     id: 'HB63', letter: 'L', effect: 'errors', source: `${MANUAL}: use_backend, path_end`,
@@ -63,14 +63,14 @@ const rules: readonly Rule[] = [
     title: 'A rewrite that does not give what it seems to',
     explanation: 'The service gets another path than meant, or the old one: 404.',
     remediation: 'Set the query with `http-request set-query`. Put round brackets around what \\1 stands for: `http-request replace-path ^/api/(.*) /\\1`.',
-    evaluate: (estate) => faults(statements(estate, 'http-request', 'reqrep', 'reqirep'), rewriteFault),
+    evaluate: (estate) => wordFaults(estate, ['http-request', 'reqrep', 'reqirep'], rewriteFault),
   },
   {
     id: 'HB67', letter: 'H', effect: 'outage', source: `${MANUAL}: matching IPv4 and IPv6 addresses; acl.c: "is not a valid IPv4 or IPv6 address"`,
     title: 'Addresses with commas or as a range',
     explanation: 'HAProxy takes neither, and refuses the file.',
     remediation: 'Put spaces between addresses, and write networks as 10.0.0.0/28.',
-    evaluate: (estate) => faults(statements(estate, 'acl'), ({ words }) => {
+    evaluate: (estate) => wordFaults(estate, ['acl'], ({ words }) => {
       const index = /^(?:src|dst)$/.test(words[2] ?? '') ? words.findIndex((word) => /^\d+\.\d+\.\d+\.\d+(?:\/\d+)?(?:,|-\d)/.test(word)) : -1;
       return index < 0 ? undefined : [index, `\`${words[index] ?? ''}\` is not one address or network`];
     }),
@@ -94,7 +94,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => faults(statements(estate, 'acl', 'use_backend').filter(mention(/dst_port/)), ({ section, words }) => {
       const asked = ownComparisons(words).find(([fetch, ...values]) => fetch === 'dst_port' && values.every((value) => /^\d+$/.test(value)))?.slice(1) ?? [];
       const binds = asked.length === 0 ? [] : linesOf(section, 'bind').map((line) => texts(line).join(' '));
-      if (binds.length === 0 || linesOf(section, 'tcp-request', 'connection', 'expect-proxy').length > 0 || binds.some((bind) => /accept-proxy|transparent|\d-\d|\$/.test(bind))) return undefined;
+      if (binds.length === 0 || linesOf(section, 'tcp-request', 'connection').some((each) => each.texts[2] === 'expect-proxy') || binds.some((bind) => /accept-proxy|transparent|\d-\d|\$/.test(bind))) return undefined;
       return asked.some((port) => binds.some((bind) => `${bind} `.replaceAll(',', ' ').includes(`:${port} `))) ? undefined : [0, `no bind line has port ${asked.join(' or ')}`];
     }),
   },
@@ -103,7 +103,7 @@ const rules: readonly Rule[] = [
     title: 'A header is cut at its commas',
     explanation: '`hdr` takes each comma for the start of another value, and gives the last one.',
     remediation: 'Write `req.fhdr(NAME)`.',
-    evaluate: (estate) => faults(statements(estate, 'http-request'), ({ words }) => {
+    evaluate: (estate) => wordFaults(estate, ['http-request'], ({ words }) => {
       const name = words.map((word) => /(?:^|%\[)(?:req\.)?hdr\((user-agent|date|accept|accept-language)\)/i.exec(word)?.[1]).find((each) => each !== undefined);
       return name === undefined || words.includes('{') ? undefined : [0, `only the last part of ${name} is taken`];
     }),
@@ -133,7 +133,7 @@ function soleComparisons({ section }: Statement, words: readonly string[]): read
 function shadowed(statement: Statement): readonly Hit[] {
   const all = linesOf(statement.section, 'use_backend').slice(0, MOST_RULES).filter(({ conditional }) => !conditional).map((line) => {
     const asked = soleComparisons(statement, texts(line));
-    return { line, name: line.words[1]?.text ?? '', prefixes: asked.flatMap(prefixesOf), plain: asked.every((each) => each[0]?.startsWith('path') === true && methodOf(each) === 'beg') };
+    return { line, name: line.texts[1] ?? '', prefixes: asked.flatMap(prefixesOf), plain: asked.every((each) => each[0]?.startsWith('path') === true && methodOf(each) === 'beg') };
   }); // prettier-ignore
   return all.flatMap(({ line, name, prefixes, plain }, index) => {
     // Between two of path_beg this is HA85.
@@ -149,7 +149,7 @@ function prefixesOf(comparison: readonly string[]): readonly string[] {
   return valuesOf(comparison).map((value) => (method === 'beg' ? value : method === 'reg' ? (/^\^(\/[\w/-]*)(?:\.\*)?$/.exec(value)?.[1] ?? '') : '')); // prettier-ignore
 }
 
-function rewriteFault({ words }: Statement): Fault | undefined {
+function rewriteFault({ words }: Wording): Fault | undefined {
   const [keyword, second = '', third = ''] = words;
   if (keyword !== 'http-request') return second.startsWith('^/') ? [1, 'the line of a request begins with its method, not with the path'] : undefined; // prettier-ignore
   if (second === 'set-path') return /^[^%]*\?/.test(third) ? [2, 'the query of the client is put behind this one'] : undefined; // prettier-ignore

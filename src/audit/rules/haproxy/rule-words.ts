@@ -9,9 +9,9 @@ import { CONVERTERS, FETCHES, OF_ANSWERS, OF_REQUESTS, TCP_ACTIONS } from '../..
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { ownComparisons } from '../../views/haproxy-conditions.ts';
-import { sectionsOf, standsAlone, statements } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
-import { refusals, walk } from '../../views/haproxy-words.ts';
+import { sectionsOf, standsAlone, worded } from '../../views/haproxy-statements.ts';
+import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
+import { refusals, walk, wordRefusals } from '../../views/haproxy-words.ts';
 
 const SEEN = 'seen with HAProxy 3.0.11';
 const REFUSED = 'HAProxy refuses the file: after the next restart nothing behind it answers.';
@@ -55,7 +55,7 @@ const rules: readonly Rule[] = [
     title: 'An action with values that it does not take, or in the wrong kind of rule',
     explanation: REFUSED,
     remediation: 'Write the action in the form that is named, then `if` and the condition; a value with spaces stands in quotes.',
-    evaluate: (estate) => refusals(statements(estate, ...RULES), actionFault),
+    evaluate: (estate) => wordRefusals(estate, RULES, actionFault),
   },
   {
     id: 'HB84', letter: 'C', effect: 'outage', source: `HAProxy sample.c, acl.c: "unknown fetch method", "unknown converter", "unknown matching method"; their tables from 1.5 to 3.4; ${SEEN}`,
@@ -65,7 +65,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => {
       const guess = { fetch: nearestAmong([...FETCHES]), converter: nearestAmong([...CONVERTERS]) };
       const judges = { isToldOf: remembered(isToldOf), nameFault: remembered((text: string) => nameFault(text, guess)) };
-      return refusals(statements(estate, ...WITH_EXPRESSIONS), ({ words }) => expressionFault(words, judges));
+      return wordRefusals(estate, WITH_EXPRESSIONS, ({ words }) => expressionFault(words, judges));
     },
   },
   {
@@ -74,7 +74,7 @@ const rules: readonly Rule[] = [
     explanation: REFUSED,
     remediation: 'Correct the name, or add the section. A counter needs `stick-table type ip size 100k expire 30s store http_req_rate(10s)`.',
     missesLines: true,
-    evaluate: (estate) => refusals(statements(estate, ...RULES, 'acl', 'use_backend', 'monitor', 'server').filter(({ file }) => standsAlone(estate, file)), lostSection),
+    evaluate: (estate) => refusals(worded(estate, [...RULES, 'acl', 'use_backend', 'monitor', 'server'], ({ file, words }) => namesProxy(words) && standsAlone(estate, file)), lostSection),
   },
   {
     id: 'HB88', letter: 'H', effect: 'upkeep', source: 'HAProxy 3.1 and 3.3, cfgparse-listen.c: "has the same name as"', versions: 'HAProxy >= 3.1',
@@ -89,7 +89,7 @@ export default rules;
 
 type Guess = Readonly<Record<'fetch' | 'converter', (word: string) => string | undefined>>;
 
-function actionFault({ words }: Statement): Fault | undefined {
+function actionFault({ words }: Wording): Fault | undefined {
   const [keyword = '', second = ''] = words;
   if (keyword.startsWith('tcp-')) return tcpFault(words);
   const action = keyword === 'redirect' ? keyword : second.replace(/\(.*/, '');
@@ -137,8 +137,8 @@ function bodyFault(words: readonly string[]): Fault | undefined {
 function expressionFault(words: readonly string[], judges: Judges): Fault | undefined {
   const tests = words.includes('}') || words[0] === 'acl' ? ownComparisons(words) : [];
   for (const test of tests) {
-    const [first = ''] = test;
-    const message = judges.isToldOf(first) ? undefined : (judges.nameFault(first) ?? flagFault(test));
+    const first = test[0] ?? '';
+    const message = judges.isToldOf(first) ? undefined : (judges.nameFault(first) ?? flagFault(first, test.slice(1)));
     if (message !== undefined) return [words.indexOf(first), message];
   }
   if (words[0] === 'acl' || !words.some((word) => word.includes('%') || word.startsWith('set-var('))) return undefined;
@@ -176,7 +176,7 @@ function nameFault(expression: string, guess: Guess): string | undefined {
   return `no release has the converter \`${stranger}\`${near === undefined ? '' : `; there is \`${near}\``}`;
 } // prettier-ignore
 
-function flagFault([fetch = '', ...rest]: readonly string[]): string | undefined {
+function flagFault(fetch: string, rest: readonly string[]): string | undefined {
   let index = 0;
   for (; /^-[a-zA-Z]/.test(rest[index] ?? ''); index++) {
     const flag = rest[index] ?? '';
@@ -201,8 +201,6 @@ function offers(file: Statement['file']): { readonly pools: ReadonlySet<string>;
 } // prettier-ignore
 
 function lostSection({ file, section, words }: Statement): Fault | undefined {
-  if (!words.some((word) => word.startsWith('track') || (words[0] !== 'server' && OF_PROXY.test(word))))
-    return undefined;
   const { pools, tables } = file.view(offers);
   if (words[0] === 'server') {
     const index = words.indexOf('track', 3) + 1;
@@ -230,4 +228,8 @@ function sharedNames(estate: Estate): readonly Hit[] {
     const fronts = new Set(sectionsOf(file, 'frontend').map(({ name }) => name));
     return sectionsOf(file, 'backend').filter(({ name }) => fronts.has(name)).map((section) => hit(file, section, `${section.name ?? ''} is also the name of a frontend`)); // prettier-ignore
   });
+}
+
+function namesProxy(words: readonly string[]): boolean {
+  return words.some((word) => word.startsWith('track') || (words[0] !== 'server' && OF_PROXY.test(word)));
 }

@@ -1,6 +1,7 @@
 // HA: the servers behind a proxy. Which of them get requests, how a dead one is noticed, what becomes of its sessions.
 // Manual: https://docs.haproxy.org/3.0/configuration.html
 import type { HaproxyLine } from '../../../formats/haproxy-cfg-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate } from '../../estate.ts';
 import { lineOf } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -40,7 +41,7 @@ const rules: readonly Rule[] = [
     explanation: 'Transactions on two members conflict: services see deadlocks (1213) and updates can be lost. `stick on dst` alone does not prevent it: connections that come together, as after a start or a failover, are spread before its table has an entry.',
     remediation: 'Write `backup` at the end of all servers but one.',
     evaluate: (estate) => galera(estate, (proxy) => {
-      const balance = effective(proxy, 'balance').at(-1)?.words[1]?.text;
+      const balance = effective(proxy, 'balance').at(-1)?.texts[1];
       const [, ...others] = serversOf(proxy).filter((server) => !has(server, 'backup'));
       if (balance === 'first' || /read|slave|ro$/i.test(proxy.name)) return [];
       return others.map((server) => {
@@ -95,7 +96,7 @@ const rules: readonly Rule[] = [
     title: 'A dead server is noticed late',
     explanation: 'Until fall x inter has passed, a part of the requests fails or hangs.',
     remediation: 'Write for example `inter 2s fastinter 500ms fall 2 rise 2`.',
-    evaluate: (estate) => serverProxies(estate, 'inter', 'fastinter', 'fall').flatMap((proxy) => {
+    evaluate: (estate) => flatMapped(serverProxies(estate, 'inter', 'fastinter', 'fall'), (proxy) => {
       // With `observe` failed requests count as checks.
       const slow = serversOf(proxy).filter((server) => has(server, 'check') && !has(server, 'observe')).find((server) => detection(server) > SLOW_DETECTION_MS);
       return slow === undefined ? [] : [hit(proxy.file, slow.line, `${proxy.name}: a dead server is noticed after up to ${detection(slow) / 1000} s`)];
@@ -150,7 +151,7 @@ const rules: readonly Rule[] = [
     explanation: 'A dead server keeps getting its share of the requests: they fail for as long as it is down.',
     remediation: 'Write `check inter 2s fall 2 rise 2` for every server.',
     missesLines: true,
-    evaluate: (estate) => serverProxies(estate).flatMap((proxy) => !hasChoice(proxy) ? [] : serversOf(proxy).filter((server) => !has(server, 'check') && !has(server, 'track') && !server.address.startsWith('udp')).map((server) => hit(proxy.file, server.line, { message: `${server.name} is never checked`, ...(isLastResort(server) ? { isUnsure: true } : {}) }))),
+    evaluate: (estate) => flatMapped(serverProxies(estate), (proxy) => !hasChoice(proxy) ? [] : serversOf(proxy).filter((server) => !has(server, 'check') && !has(server, 'track') && !server.address.startsWith('udp')).map((server) => hit(proxy.file, server.line, { message: `${server.name} is never checked`, ...(isLastResort(server) ? { isUnsure: true } : {}) }))),
   },
   {
     id: 'HA19', letter: 'M', effect: 'outage', source: 'OpenStack performance-docs: freezes last 92 to 150 s with TCP checks; oslo.middleware healthcheck',
@@ -184,9 +185,11 @@ function mayGoDown(server: Server): boolean {
 }
 
 /** Lines for one and the same address leave nothing to fail over to. Hidden addresses only look the same. */
-function hasChoice({ servers: [first, ...others] }: Proxy): boolean {
-  return others.some(
-    ({ address, port }) => address !== first?.address || port !== first.port || !/^[\d.]+$|^(?:unix@)?\//.test(address),
+function hasChoice({ servers }: Proxy): boolean {
+  const first = servers[0];
+  return servers.some(
+    ({ address, port }, index) =>
+      index > 0 && (address !== first?.address || port !== first.port || !/^[\d.]+$|^(?:unix@)?\//.test(address)),
   );
 }
 
@@ -203,7 +206,7 @@ function galera(estate: Estate, check: (proxy: Proxy) => readonly Hit[]): readon
 
 /** The choice of a server is kept in a table that all proxies share. */
 function stuck(proxy: Proxy): boolean {
-  return effective(proxy, 'stick').some(({ words }) => words[1]?.text === 'on' && words[2]?.text === 'dst');
+  return effective(proxy, 'stick').some((each) => each.texts[1] === 'on' && each.texts[2] === 'dst');
 }
 
 function detection(server: ReturnType<typeof serversOf>[number]): number {

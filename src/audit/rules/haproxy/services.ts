@@ -4,7 +4,7 @@ import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import { CUT_OFF, showsServers } from '../../balancer-fragments.ts';
 import type { Rule } from '../../rule.ts';
 import { firstOfEach, inForce, isShort, mention, portOf } from '../../views/haproxy-conditions.ts';
-import { faults, statements, texts } from '../../views/haproxy-statements.ts';
+import { faults, statements, texts, wordFaults } from '../../views/haproxy-statements.ts';
 import type { Fault, Statement } from '../../views/haproxy-statements.ts';
 import { isWritten } from '../../views/proxies.ts';
 
@@ -34,7 +34,7 @@ const rules: readonly Rule[] = [
     title: 'The check greets with SSLv3',
     explanation: 'A server that hangs up on that version counts as down while it works: "Layer6 invalid response". Others log a failed handshake for each check.',
     remediation: 'Remove the option, and write `check check-ssl verify none` on the server lines.',
-    evaluate: (estate) => faults(statements(estate, 'option'), ({ words }) => (words[1] === 'ssl-hello-chk' ? [1, 'ssl-hello-chk speaks SSLv3 only'] : undefined)),
+    evaluate: (estate) => wordFaults(estate, ['option'], ({ words }) => (words[1] === 'ssl-hello-chk' ? [1, 'ssl-hello-chk speaks SSLv3 only'] : undefined)),
   },
   {
     id: 'HB51', letter: 'H', effect: 'errors', source: `${MANUAL}: cookie (insert, prefix, secure)`,
@@ -44,7 +44,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => faults(statements(estate, 'cookie'), ({ section, words }) => {
       if (words.includes('insert') && !words.includes('preserve') && OF_APPLICATIONS.test(words[1] ?? '')) return [1, `${words[1] ?? ''} is the session of the application`];
       const binds = linesOf(section, 'bind');
-      return words.includes('secure') && binds.length > 0 && binds.every((line) => line.words.length === 2 && portOf(line.words[1]?.text) === '80') ? [words.indexOf('secure'), 'this section has plain HTTP only'] : undefined;
+      return words.includes('secure') && binds.length > 0 && binds.every((line) => line.texts.length === 2 && portOf(line.texts[1]) === '80') ? [words.indexOf('secure'), 'this section has plain HTTP only'] : undefined;
     }),
   },
   {
@@ -72,7 +72,7 @@ const rules: readonly Rule[] = [
     remediation: 'Remove the rules that look at the content, and give each service a port of its own.',
     evaluate: (estate) => faults(statements(estate, 'tcp-request'), ({ section, words }) => {
       if (words[1] !== 'content' || !words.some((word) => /^req[._]ssl_/.test(word))) return undefined;
-      const binds = linesOf(section, 'bind').map((line) => SPEAKS_FIRST[portOf(line.words[1]?.text)]);
+      const binds = linesOf(section, 'bind').map((line) => SPEAKS_FIRST[portOf(line.texts[1])]);
       const kind = binds.find((each) => each !== undefined);
       return kind === undefined ? undefined : [1, `a client of ${kind} does not begin with TLS`];
     }),
@@ -85,7 +85,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => faults(statements(estate, 'server'), (statement) => {
       if (portOf(statement.words[2]) !== '50051' && !/grpc(?![_-]?(?:web|gateway|gw))/i.test(statement.section.name ?? '')) return undefined;
       const all = [...statement.words, ...inForce(statement, 'default-server').flatMap(texts)];
-      return inForce(statement, 'mode').at(-1)?.words[1]?.text !== 'http' || all.includes('proto') || all.includes('alpn') ? undefined : [0, `${statement.words[1] ?? ''} has neither \`proto h2\` nor \`alpn h2\``];
+      return inForce(statement, 'mode').at(-1)?.texts[1] !== 'http' || all.includes('proto') || all.includes('alpn') ? undefined : [0, `${statement.words[1] ?? ''} has neither \`proto h2\` nor \`alpn h2\``];
     }),
   },
   {
@@ -95,7 +95,7 @@ const rules: readonly Rule[] = [
     remediation: 'For HTTP write `balance roundrobin` with `cookie SERVERID insert indirect nocache`. For backups: `option allbackups`.',
     evaluate: (estate) => faults(statements(estate, 'balance'), (statement) => {
       const { section, words } = statement;
-      if (!(words[1] === 'source' ? isShort(statement) : isWritten(estate, 'backup')) || inForce(statement, 'mode').at(-1)?.words[1]?.text !== 'http') return undefined;
+      if (!(words[1] === 'source' ? isShort(statement) : isWritten(estate, 'backup')) || inForce(statement, 'mode').at(-1)?.texts[1] !== 'http') return undefined;
       if (words[1] === 'source') return linesOf(section, 'server').length > 1 ? [1, 'each address stays on one server'] : undefined;
       return linesOf(section, 'server').filter((line) => texts(line).includes('backup')).length > 1 && inForce(statement, 'option', 'allbackups').length === 0 ? [0, 'it does not balance between the backups'] : undefined;
     }),
@@ -117,7 +117,7 @@ const rules: readonly Rule[] = [
     title: 'A wait of a few milliseconds',
     explanation: 'A number without a unit is milliseconds. Clients get 408, sound servers count as down, or the backend is chosen too early.',
     remediation: 'Write the unit: `10s`.',
-    evaluate: (estate) => faults(statements(estate, 'timeout', 'tcp-request'), ({ words: [, name = '', value = ''] }) =>
+    evaluate: (estate) => wordFaults(estate, ['timeout', 'tcp-request'], ({ words: [, name = '', value = ''] }) =>
       /^(?:http-request|check|inspect-delay)$/.test(name) && /^[1-9]\d?$/.test(value) ? [2, `${name} is ${value} ms`] : undefined),
   },
   {
@@ -139,7 +139,7 @@ const rules: readonly Rule[] = [
     title: 'A name in a list of addresses',
     explanation: 'HAProxy looks it up once, at its start, and keeps one address. It does not ask which name a client has.',
     remediation: 'Write addresses or networks. For the name that the client asked for: `hdr(host) -i NAME`.',
-    evaluate: (estate) => faults(statements(estate, 'acl'), ({ words }) => {
+    evaluate: (estate) => wordFaults(estate, ['acl'], ({ words }) => {
       const index = /^(?:src|dst)$/.test(words[2] ?? '') ? words.findIndex((word, at) => at > 2 && words[at - 1] !== '-f' && /^[a-z][\w.-]*\.[a-z]{2,}$/.test(word)) : -1;
       return index < 0 ? undefined : [index, `${words[index] ?? ''} is looked up once`];
     }),

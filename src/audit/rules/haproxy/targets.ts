@@ -84,7 +84,7 @@ const rules: readonly Rule[] = [
     explanation: 'Without `timeout tunnel` the time-outs of requests hold for them: the connection ends whenever nothing is sent for that long.',
     remediation: 'Write `timeout tunnel 1h` in defaults or in the backend.',
     evaluate: (estate) => serverProxies(estate).filter((proxy) => modeOf(proxy) === 'http' && effective(proxy, 'timeout', 'tunnel').length === 0 && /websock|(?:^|[_.-])wss?(?:$|[_.-])/i.test(proxy.name)).flatMap((proxy) => {
-      const limit = milliseconds(effective(proxy, 'timeout', 'server').at(-1)?.words[2]?.text) ?? Infinity;
+      const limit = milliseconds(effective(proxy, 'timeout', 'server').at(-1)?.texts[2]) ?? Infinity;
       return limit > 0 && limit < LONG_SESSION_MS ? [hit(proxy.file, proxy.section, { message: `${proxy.name} is cut after ${limit / 1000} s of silence`, write: 'timeout tunnel 1h' })] : [];
     }),
   },
@@ -145,6 +145,6 @@ function vainCheck(proxy: Proxy): readonly Hit[] {
   const body = steps.find((line) => /^http-check expect r?string /.test(texts(line).join(' ')));
   if (body !== undefined && (sent[0]?.includes('meth') === true ? sent[0].includes('HEAD') : method === 'HEAD'))
     return [hit(file, body, 'the answer to HEAD has no body')];
-  const [first, second] = linesOf(section, 'http-check', 'expect', 'status').filter(({ words }) => /^\d+$/.test(words[3]?.text ?? '')); // prettier-ignore
-  return second === undefined || first?.words[3]?.text === second.words[3]?.text ? [] : [hit(file, second, 'both `expect status` lines must hold, and an answer has one status')]; // prettier-ignore
+  const [first, second] = linesOf(section, 'http-check', 'expect').filter((each) => each.texts[2] === 'status' && /^\d+$/.test(each.texts[3] ?? '')); // prettier-ignore
+  return second === undefined || first?.texts[3] === second.texts[3] ? [] : [hit(file, second, 'both `expect status` lines must hold, and an answer has one status')]; // prettier-ignore
 }

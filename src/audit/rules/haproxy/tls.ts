@@ -2,8 +2,8 @@
 // Manual: https://docs.haproxy.org/3.0/configuration.html#5
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { faults, statements, texts } from '../../views/haproxy-statements.ts';
-import type { Fault, Statement } from '../../views/haproxy-statements.ts';
+import { faults, statements, texts, wordFaults } from '../../views/haproxy-statements.ts';
+import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
 import { entrances, has, modeOf, parameter, serverProxies } from '../../views/proxies.ts';
 import type { Proxy, Server } from '../../views/proxies.ts';
@@ -20,7 +20,7 @@ const rules: readonly Rule[] = [
     title: 'By its name the file behind crt is not certificate and key',
     explanation: 'HAProxy wants both as PEM in one file, or the key beside it as NAME.key. Otherwise it does not start.',
     remediation: '`cat fullchain.pem privkey.pem > /etc/haproxy/site.pem; chmod 600 /etc/haproxy/site.pem`, also after each renewal, and name this file.',
-    evaluate: (estate) => faults(statements(estate, 'bind'), unfitFile),
+    evaluate: (estate) => wordFaults(estate, ['bind'], unfitFile),
   },
   {
     id: 'HB03', letter: 'C', effect: 'outage', source: `HAProxy: "unable to set SSL cipher list", "unable to set TLS 1.3 cipher suites", "verify is enabled but no CA file specified"; ${TRIED}`,
@@ -74,7 +74,7 @@ function choosesByAlpn({ text }: Proxy['file']): boolean {
   return text.includes('ssl_fc_alpn');
 }
 
-function unfitFile({ words }: Statement): Fault | undefined {
+function unfitFile({ words }: Wording): Fault | undefined {
   const why = (path: string, keyword = ''): string | undefined => {
     if (keyword === 'crt-list') return path.endsWith('.pem') ? 'is a certificate, and crt-list takes a list of them' : undefined; // prettier-ignore
     if (keyword !== 'crt') return undefined;
@@ -108,7 +108,7 @@ function halfTls(server: Server): string | undefined {
   if (has(server, 'no-ssl')) return undefined;
   const elsewhere = has(server, 'port') || has(server, 'addr');
   if (has(server, 'ssl')) {
-    const hello = proxy.section.lines.some((each) => each.modifier === undefined && each.words[1]?.text === 'ssl-hello-chk'); // prettier-ignore
+    const hello = proxy.section.lines.some((each) => each.modifier === undefined && each.texts[1] === 'ssl-hello-chk'); // prettier-ignore
     return hello && has(server, 'check') && !elsewhere && !has(server, 'no-check-ssl') ? 'has `ssl`, and ssl-hello-chk sends a second hello inside TLS' : undefined; // prettier-ignore
   }
   // Port 443 is HA72.

@@ -1,6 +1,7 @@
 // KA: what Keepalived takes as it is written, and what then depends on things outside of its file: the rights of a
 // script, the real servers, the switch. Manual: keepalived.conf(5)
 import type { PlacedNode } from '../../../formats/keepalived-conf-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { showsInstance } from '../../balancer-fragments.ts';
 import type { Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -197,7 +198,7 @@ const rules: readonly Rule[] = [
 export default rules;
 
 function judged(estate: Estate, keyword: string, judge: (statement: Statement) => Fault | undefined): readonly Hit[] {
-  return statements(estate, keyword).flatMap((statement) => {
+  return flatMapped(statements(estate, keyword), (statement) => {
     const fault = judge(statement);
     return fault === undefined ? [] : [hit(statement.file, fault[0], fault[1])];
   });

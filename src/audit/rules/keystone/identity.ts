@@ -37,6 +37,7 @@ const rules: readonly Rule[] = [
     explanation: 'Port 35357 was that of administrators. Here nothing listens on it: the service cannot check a single token.',
     remediation: 'Write port 5000.',
     evaluate: (estate) => {
+      if (!estate.of('oslo').some(({ text }) => text.includes(`:${OLD_ADMIN_PORT}`))) return [];
       const ports = new Set([...allBinds(estate), ...estate.hosts.flatMap(servicesOf)].map(({ port }) => port));
       return !ports.has(KEYSTONE_PORT) || ports.has(OLD_ADMIN_PORT) ? [] : estate.of('oslo').flatMap((file) => file.document.sections.flatMap(({ options }) => options.filter(({ key, value }) => /^(?:auth_url|auth_uri|www_authenticate_uri|identity_uri)$/.test(key) && /:35357\b/.test(value)).map((option) => hit(file, option, { message: `${option.key} has port ${OLD_ADMIN_PORT}`, write: `${option.key} = ${option.value.replace(':35357', ':5000')}` }))));
     },

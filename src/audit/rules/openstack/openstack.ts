@@ -1,6 +1,7 @@
 // OS: OpenStack services. Keys, agents, endpoints and stores that a second controller does not make redundant by itself.
 // Manuals: configuration references of Keystone, Glance, Cinder, Neutron; OpenStack HA guide
 import type { Option } from '../../../formats/document.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { grouped } from '../../../lib/grouped.ts';
 import type { AuditFile, Estate } from '../../estate.ts';
 import { iniOption, listOf, sectionPlace } from '../../estate.ts';
@@ -168,7 +169,7 @@ const rules: readonly Rule[] = [
     explanation: 'With that controller the service stops, although others are up.',
     remediation: 'Write the floating address (or its name) into connection, auth_url and www_authenticate_uri.',
     evaluate: (estate) => {
-      return estate.of('oslo').flatMap((file) => file.document.sections.flatMap(({ options }) => options.flatMap((option) => {
+      return estate.of('oslo').flatMap((file) => file.document.sections.flatMap(({ options }) => flatMapped(options, (option) => {
         const port = Object.hasOwn(ENDPOINTS, option.key) ? ENDPOINTS[option.key] : undefined;
         // A list has the others too.
         const target = port === undefined || option.value.includes(',') ? null : /^[a-z+]+:\/\/(?:[^@/]*@)?([^/:?]+)(?::(\d+))?/.exec(option.value);

@@ -1,6 +1,7 @@
 // OS: options of services in a section or a release that does not have them. oslo.config passes over such lines without
 // a word, so the default counts.
 // Sources: the declarations of options in the services and their libraries, Grizzly to 2026.1 (src/audit/releases)
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { installedRelease, isBefore, vocabulariesOf } from '../../releases/openstack.ts';
@@ -18,7 +19,7 @@ const rules: readonly Rule[] = [
     explanation: 'The service passes over the line without a word and keeps its default.',
     remediation: 'Move the line into the section that has it.',
     judgesName: true,
-    evaluate: (estate) => osloOptions(estate).flatMap(({ file, section, option, entry, elsewhere = [] }) => {
+    evaluate: (estate) => flatMapped(osloOptions(estate), ({ file, section, option, entry, elsewhere = [] }) => {
       const places = elsewhere.map((name) => `[${name === 'default' ? 'DEFAULT' : name}]`);
       return entry !== undefined || elsewhere.length === 0 || elsewhere.length > MOST_SECTIONS ? [] : [hit(file, option, `${option.key} stands in [${section}] and belongs into ${places.join(' or ')}`)];
     }),
@@ -33,7 +34,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => {
       const release = installedRelease(estate);
       const oldest = release ?? estate.view(leastRelease);
-      return osloOptions(estate).flatMap((each) => {
+      return flatMapped(osloOptions(estate), (each) => {
         const { file, option, entry } = each;
         if (isGone(each, oldest)) return [goneHit(each, release === undefined ? `, and other options here are newer than ${oldest}` : '')];
         return release !== undefined && entry?.since !== undefined && isBefore(release, entry.since) ? [hit(file, option, `${option.key} came with ${entry.since}; ${release} is installed`)] : [];
@@ -49,7 +50,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => {
       const release = installedRelease(estate);
       const oldest = estate.view(leastRelease);
-      return release === undefined ? osloOptions(estate).flatMap((each) => (each.entry?.gone !== undefined && !isGone(each, oldest) ? [goneHit(each, '')] : [])) : [];
+      return release === undefined ? flatMapped(osloOptions(estate), (each) => (each.entry?.gone !== undefined && !isGone(each, oldest) ? [goneHit(each, '')] : [])) : [];
     },
   },
 ]; // prettier-ignore

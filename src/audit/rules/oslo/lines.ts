@@ -1,6 +1,7 @@
 // OS: lines of the services' files that oslo.config reads otherwise than their author meant.
 // Sources: oslo.config iniparser.py (comments, continued lines) and cfg.py (names of sections, substitution)
 import type { Option, Section } from '../../../formats/document.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { isWithinEdits } from '../../../lib/nearest.ts';
 import type { AuditFile, Estate } from '../../estate.ts';
 import { vocabulariesOf } from '../../releases/openstack.ts';
@@ -104,7 +105,7 @@ function hasLoneDollar(file: AuditFile, { key, value }: Option): boolean {
 
 function repeated(options: readonly OsloOption[]): readonly Hit[] {
   const seen = new Map<string, Option>();
-  return options.flatMap(({ file, section, option, entry }) => {
+  return flatMapped(options, ({ file, section, option, entry }) => {
     if (!SINGLE.test(option.key) && !/^(?:int|bool|port|float)$/.test(entry?.values ?? '') && option.key !== 'virt_type') return []; // prettier-ignore
     const name = `${file.path}\0${section}\0${option.key}`;
     const before = seen.get(name);

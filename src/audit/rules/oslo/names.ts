@@ -1,6 +1,8 @@
 // OT: lines of the services' files that nothing reads: for their name, its spelling or their section.
 // oslo.config passes over them without a word. Sources: oslo.config cfg.py; the declarations of options (src/audit/releases)
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { slipsOf } from '../../../lib/nearest.ts';
+import { firstMatching } from '../../../lib/patterns.ts';
 import type { AuditFile, Estate } from '../../estate.ts';
 import { hasNoHeads } from '../../ini-fragments.ts';
 import { vocabulariesOf } from '../../releases/openstack.ts';
@@ -41,6 +43,8 @@ const PLACES: readonly (readonly [service: RegExp, key: RegExp, sections: string
   [/^keystone$/, /^(?:public_endpoint|insecure_debug)$/, 'DEFAULT'],
 ]; // prettier-ignore
 
+const placed = firstMatching(PLACES, ([, key]) => key);
+
 const rules: readonly Rule[] = [
   {
     id: 'OT29', letter: 'M', effect: 'errors', source: SOURCE,
@@ -78,7 +82,7 @@ const rules: readonly Rule[] = [
     title: 'A name or an assignment is not written as oslo.config reads it',
     explanation: 'Names in a file have underscores and small letters, a head has no blanks, and all behind the first = is the value. The service does not complain.',
     remediation: 'Write `[section]` and `some_option = value`.',
-    evaluate: (estate) => [...osloOptions(estate).flatMap(misspelling), ...estate.of('oslo').flatMap(blankHeads)],
+    evaluate: (estate) => [...flatMapped(osloOptions(estate), misspelling), ...estate.of('oslo').flatMap(blankHeads)],
   },
 ]; // prettier-ignore
 
@@ -136,6 +140,7 @@ function logInsAstray(options: readonly OsloOption[]): readonly Hit[] {
 }
 
 function astray({ file, section, option }: OsloOption): readonly Hit[] {
+  if (placed(option.key) === undefined) return [];
   const service = serviceOf(file);
   const places = PLACES.find(([of, key]) => key.test(option.key) && of.test(service))?.[2].split(' ');
   const name = section.toLowerCase();

@@ -1,5 +1,6 @@
 // OT: settings of the services that look right and are refused, or have no effect.
 // Sources: oslo.config types.py; oslo.cache _opts.py; the declarations of options in Nova, Cinder, Heat and Octavia
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { isWithinEdits } from '../../../lib/nearest.ts';
 import type { Estate } from '../../estate.ts';
 import { iniOption, listOf } from '../../estate.ts';
@@ -39,7 +40,7 @@ const rules: readonly Rule[] = [
     title: 'The address of the broker or database begins with a driver that does not exist',
     explanation: 'The first word of the URL names a driver. The service does not find it, and does not start.',
     remediation: 'Begin transport_url with rabbit://, and connection with mysql+pymysql://.',
-    evaluate: (estate) => osloOptions(estate).flatMap(({ file, option, entry }) => {
+    evaluate: (estate) => flatMapped(osloOptions(estate), ({ file, option, entry }) => {
       const scheme = entry === undefined ? undefined : /^([\w+.-]+):\/\//.exec(option.value)?.[1];
       const meant = scheme === undefined ? undefined : meantScheme(option.key, scheme);
       return meant === undefined ? [] : [hit(file, option, `${option.key} begins with ${scheme ?? ''}, not with ${meant}`)];

@@ -1,5 +1,6 @@
 // OT: values that the declaration of their option refuses, and names of drivers that a service does not have.
 // Sources: oslo.config types.py; the declarations and entry points of the services in 2025.1
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { nearest } from '../../../lib/nearest.ts';
 import type { Estate } from '../../estate.ts';
 import { listOf } from '../../estate.ts';
@@ -76,7 +77,7 @@ const rules: readonly Rule[] = [
 export default rules;
 
 function told(estate: Estate, judge: (where: OsloOption) => string | undefined): readonly Hit[] {
-  return osloOptions(estate).flatMap((where) => {
+  return flatMapped(osloOptions(estate), (where) => {
     const { file, option } = where;
     const fault = judge(where);
     // Comments and continued lines are OS85.
@@ -95,6 +96,7 @@ function wrongCase({ option: { key, value }, entry }: OsloOption): string | unde
 }
 
 function wrongForm({ file, section, option: { key, value }, entry }: OsloOption): string | undefined {
+  if (FORMS.entries(key).length === 0) return undefined;
   const own = ownKindOf(file, section);
   const name = own ?? section.toLowerCase();
   const form = (FORMS.find(`${serviceOf(file)}/${name}`, key) ?? FORMS.find(`all/${name}`, key))?.values;

@@ -1,5 +1,6 @@
 // OT: texts that oslo.config lets pass and the code that uses them refuses.
 // Sources: oslo.log log.py; oslo.cache core.py; tooz; Glance api/common.py; glance_store; Cinder remotefs.py; Keystone
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { remembered } from '../../../lib/remembered.ts';
 import type { Estate } from '../../estate.ts';
 import { listOf } from '../../estate.ts';
@@ -61,7 +62,7 @@ const rules: readonly Rule[] = [
     title: 'A driver of Keystone is named by its class',
     explanation: 'Since Pike Keystone does not start with it: "Unable to find ... driver".',
     remediation: 'Write the short name.',
-    evaluate: (estate) => isBefore(installedRelease(estate) ?? 'pike', 'pike') ? [] : osloOptions(estate).flatMap(({ file, option }) => {
+    evaluate: (estate) => isBefore(installedRelease(estate) ?? 'pike', 'pike') ? [] : flatMapped(osloOptions(estate), ({ file, option }) => {
       const name = option.key === 'driver' && serviceOf(file) === 'keystone' ? /^keystone\.[\w.]{1,60}\.backends\.(sql|ldap)\.\w+$/.exec(option.value)?.[1] : undefined;
       return name === undefined ? [] : [hit(file, option, { message: 'driver is the path of a class, as before Pike', write: `driver = ${name}` })];
     }),
@@ -72,7 +73,7 @@ export default rules;
 
 function wrongValues(estate: Estate): readonly Hit[] {
   const wrongAt = remembered((place: string) => WRONG.find(([pattern]) => pattern.test(place)));
-  return osloOptions(estate).flatMap(({ file, section, option }) => {
+  return flatMapped(osloOptions(estate), ({ file, section, option }) => {
     const place = `${serviceOf(file)}/${section.toLowerCase()}/${option.key}`;
     const [, wrong, message = ''] = wrongAt(place) ?? [];
     const isWrong = wrong?.test(option.value) === true && !isBlank(option.value) && !option.value.includes('#');

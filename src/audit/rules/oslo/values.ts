@@ -6,7 +6,7 @@ import { hit } from '../../rule.ts';
 import type { Rule } from '../../rule.ts';
 import { checked } from '../../views/oslo-checks.ts';
 import type { Checks } from '../../views/oslo-checks.ts';
-import { osloOptions } from '../../views/oslo-options.ts';
+import { optionsNamed } from '../../views/oslo-options.ts';
 import type { OsloOption } from '../../views/oslo-options.ts';
 
 const MAX_VLAN = 4094;
@@ -119,7 +119,7 @@ const rules: readonly Rule[] = [
     title: 'A PCI device is not written as JSON',
     explanation: 'nova-compute does not start, or every flavor with a device is refused.',
     remediation: 'Write one JSON object with straight double quotes, also around the ids.',
-    evaluate: (estate) => osloOptions(estate).filter(({ section, option }) => /^(?:pci\/(?:alias|device_spec|passthrough_whitelist)|DEFAULT\/pci_(?:alias|passthrough_whitelist))$/.test(`${section}/${option.key}`) && !/^$|[$<]|\{[{%]/.test(option.value) && !isDevice(option.value)).map(({ file, option }) => hit(file, option, `${option.key} cannot be read`)),
+    evaluate: (estate) => optionsNamed(estate, /alias|device_spec|whitelist/).filter(({ section, option }) => /^(?:pci\/(?:alias|device_spec|passthrough_whitelist)|DEFAULT\/pci_(?:alias|passthrough_whitelist))$/.test(`${section}/${option.key}`) && !/^$|[$<]|\{[{%]/.test(option.value) && !isDevice(option.value)).map(({ file, option }) => hit(file, option, `${option.key} cannot be read`)),
   },
 ]; // prettier-ignore
 

@@ -2,15 +2,14 @@
 // Manuals: Pacemaker Explained; the metadata of the agents
 import { sectionsAt } from '../../../formats/corosync-conf-read.ts';
 import type { PacemakerResource } from '../../../formats/pacemaker-document.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { isWithinEdits } from '../../../lib/nearest.ts';
-import type { AuditFile, Estate } from '../../estate.ts';
 import { lastOption } from '../../estate.ts';
 import { hit } from '../../rule.ts';
-import type { Hit, Rule } from '../../rule.ts';
-import { eachCluster, hasRoles, isWhole, nodeNames, parameter } from '../../views/pacemaker.ts';
+import type { Rule } from '../../rule.ts';
+import { eachCluster, eachResource, hasRoles, isWhole, nodeNames, parameter } from '../../views/pacemaker.ts';
 import { isStandIn } from '../../views/stand-ins.ts';
 
-type PacemakerFile = AuditFile<'pacemaker'>;
 const EXPLAINED = 'Pacemaker Explained';
 const NO = /^(?:false|0|no|off|n)$/i;
 const UNIT = /^(?:systemd|lsb|service|upstart):/;
@@ -37,7 +36,7 @@ const rules: readonly Rule[] = [
     title: 'A resource without roles is promotable, or one with roles is not',
     explanation: 'Only an agent with promote and demote can be promoted; Pacemaker leaves out a systemd unit in such a clone. In a plain clone DRBD or the database is never promoted.',
     remediation: 'For an active and a passive node make a plain resource. DRBD, Galera, Redis and PAF need `pcs resource promotable RESOURCE` (crmsh: `ms`); for a clone that exists, `pcs resource meta CLONE promotable=true`.',
-    evaluate: (estate) => each(estate, (file, one) => {
+    evaluate: (estate) => eachResource(estate, (file, one) => {
       if (one.clone === undefined && one.group !== undefined && one.agent === 'ocf:linbit:drbd') return [hit(file, one, `${one.id} is in the group ${one.group}, not in a promotable clone`)];
       if (one.clone === undefined || one.group !== undefined) return [];
       if (hasRoles(one)) return UNIT.test(one.agent) || /:(?:IPaddr2?|Filesystem|apache|nginx|tomcat)$/.test(one.agent) ? [hit(file, one, `${one.agent} cannot be promoted`)] : [];
@@ -49,7 +48,7 @@ const rules: readonly Rule[] = [
     title: 'Fewer instances of Galera may be promoted than it has members',
     explanation: 'The agent starts the database only where it is promoted, and the default is one. The other members never run.',
     remediation: 'Run `pcs resource meta CLONE promoted-max=MEMBERS` (Pacemaker 1: master-max).',
-    evaluate: (estate) => each(estate, (file, one) => {
+    evaluate: (estate) => eachResource(estate, (file, one) => {
       if (one.agent !== 'ocf:heartbeat:galera' || !hasRoles(one)) return [];
       const members = parameter(one, 'wsrep_cluster_address').split(',').length;
       const most = [...one.meta, ...(one.clone?.meta ?? [])].findLast(({ key }) => /^(?:master|promoted)-max$/.test(key));
@@ -61,21 +60,21 @@ const rules: readonly Rule[] = [
     title: 'An agent that does not exist under this name, or is the wrong one',
     explanation: 'Names tell capitals and providers apart. The init script of DRBD promotes nothing, and pingd is no longer maintained.',
     remediation: 'Make the resource anew with the agent that is named; `pcs resource list` shows all.',
-    evaluate: (estate) => each(estate, (file, one) => REPLACED.filter(([pattern]) => pattern.test(one.agent) && !(one.agent === 'ocf:heartbeat:ping' && !file.text.includes('heartbeat:ping'))).slice(0, 1).map(([, better]) => hit(file, one, `${one.id} is ${one.agent}; take ${better}`))),
+    evaluate: (estate) => eachResource(estate, (file, one) => REPLACED.filter(([pattern]) => pattern.test(one.agent) && !(one.agent === 'ocf:heartbeat:ping' && !file.text.includes('heartbeat:ping'))).slice(0, 1).map(([, better]) => hit(file, one, `${one.id} is ${one.agent}; take ${better}`))),
   },
   {
     id: 'PC94', letter: 'M', effect: 'upkeep', source: `${EXPLAINED}: resource classes (only OCF agents and fence agents take parameters)`,
     title: 'A systemd unit or init script is given parameters',
     explanation: 'They are not handed on: the service starts with what its unit says.',
     remediation: 'Put them into the unit or its configuration on all members, or take the OCF agent of the service.',
-    evaluate: (estate) => each(estate, (file, { id, agent, attributes }) => UNIT.test(agent) ? attributes.filter(({ key }) => !key.includes('-')).slice(0, 1).map((option) => hit(file, option, `${option.key} of ${id} has no effect`)) : []),
+    evaluate: (estate) => eachResource(estate, (file, { id, agent, attributes }) => UNIT.test(agent) ? attributes.filter(({ key }) => !key.includes('-')).slice(0, 1).map((option) => hit(file, option, `${option.key} of ${id} has no effect`)) : []),
   },
   {
     id: 'PC95', letter: 'H', effect: 'outage', source: `${EXPLAINED}: operation properties (interval, timeout, enabled, on-fail)`,
     title: 'An operation cannot do its work',
     explanation: 'A start or stop that times out counts as failed, and a failed stop fences the node. Only a monitor recurs. A stop whose failure is ignored lets the resource run twice.',
     remediation: 'Give start and stop `interval=0` and the timeout that `pcs resource describe AGENT` advises; remove `enabled=false` and `on-fail=ignore`.',
-    evaluate: (estate) => each(estate, (file, { id, agent, operations }) => operations.flatMap(({ name, options }) => options.filter(({ key, value }) => {
+    evaluate: (estate) => eachResource(estate, (file, { id, agent, operations }) => flatMapped(operations, ({ name, options }) => options.filter(({ key, value }) => {
       if (key === 'timeout') return /^\d{1,3}ms$/.test(value) || (/^(?:start|stop|promote)$/.test(name) && /^[1-4]s?$/.test(value));
       if (key === 'interval') return /^(?:start|stop|promote|demote)$/.test(name) && /^[1-9]/.test(value);
       // A fence device, or what only measures, may run twice.
@@ -108,7 +107,7 @@ const rules: readonly Rule[] = [
     remediation: 'Take a free address of the network. Unmanage the resource before you change it, or its stop removes the address of the host.',
     evaluate: (estate) => {
       const own = new Set(estate.of('corosync').flatMap(({ document }) => sectionsAt(document.nodes, 'nodelist.node')).flatMap(({ nodes }) => nodes.flatMap((node) => (node.kind === 'option' && /^ring\d_addr$/.test(node.key) && !isStandIn(node.value) ? [node.value] : []))));
-      return each(estate, (file, one) => /:IPaddr2?$/.test(one.agent) && own.has(parameter(one, 'ip')) ? [hit(file, one, `${parameter(one, 'ip')} is in the nodelist of Corosync`)] : []);
+      return eachResource(estate, (file, one) => /:IPaddr2?$/.test(one.agent) && own.has(parameter(one, 'ip')) ? [hit(file, one, `${parameter(one, 'ip')} is in the nodelist of Corosync`)] : []);
     },
   },
   {
@@ -116,7 +115,7 @@ const rules: readonly Rule[] = [
     title: 'node_list of PostgreSQL does not have the names of the nodes',
     explanation: 'The agent knows standbys by these names. One that it does not find stays DISCONNECT, and is never promoted.',
     remediation: 'Write `node_list="NODE1 NODE2"`, parted by blanks, as `crm_node -l` prints them.',
-    evaluate: (estate) => each(estate, (file, { agent, attributes }) => {
+    evaluate: (estate) => eachResource(estate, (file, { agent, attributes }) => {
       const list = agent === 'ocf:heartbeat:pgsql' ? lastOption(attributes, 'node_list') : undefined;
       if (list === undefined) return [];
       const nodes = file.view(nodeNames);
@@ -172,7 +171,7 @@ const rules: readonly Rule[] = [
     title: 'An option of the clone stands on the resource in it',
     explanation: 'Pacemaker reads these from the clone only, which keeps its default: one promoted instance, and one copy on every node.',
     remediation: 'Run `pcs resource meta CLONE NAME=VALUE`, and `pcs resource meta RESOURCE NAME=`.',
-    evaluate: (estate) => each(estate, (file, { id, meta, clone }) => clone === undefined || file.document.isScript === true ? [] : meta
+    evaluate: (estate) => eachResource(estate, (file, { id, meta, clone }) => clone === undefined || file.document.isScript === true ? [] : meta
       .filter(({ key }) => /^(?:(?:clone|master|promoted)-(?:node-)?max|interleave)$/.test(key) && lastOption(clone.meta, key) === undefined)
       .slice(0, 1).map((option) => hit(file, option, `${option.key} is on ${id}, not on ${clone.id}`))),
   },
@@ -184,7 +183,7 @@ const rules: readonly Rule[] = [
     evaluate: (estate) => eachCluster(estate, (file) => {
       const nodes = new Set(file.document.nodes.map(({ name }) => name));
       // Beside a list with the nodes, the map may be for others only.
-      const unlisted = file.document.resources.filter((one) => !parameter(one, 'pcmk_host_list').split(/[\s,;]+/).some((name) => nodes.has(name)));
+      const unlisted = file.document.resources.filter((one) => one.attributes.some(({ key }) => key.startsWith('pcmk_host_')) && !parameter(one, 'pcmk_host_list').split(/[\s,;]+/).some((name) => nodes.has(name)));
       return unlisted.flatMap(({ attributes }) => attributes).filter(({ key }) => /^pcmk_host_(?:list|map)$/.test(key)).flatMap((option) => {
         const entries = option.value.split(/[\s;]+/).filter((entry) => entry !== '').map((entry) => entry.split(':'));
         const [[name = '', plug = ''] = []] = entries;
@@ -211,7 +210,7 @@ const rules: readonly Rule[] = [
     title: 'Fencing by reservations without unfencing',
     explanation: 'A node must register its key before it uses the disks. Without `provides=unfencing` it may start resources first, and a fenced node does not get the disks back.',
     remediation: 'Run `pcs stonith update DEVICE meta provides=unfencing`. Resources may be restarted.',
-    evaluate: (estate) => each(estate, (file, one) => /^stonith:fence_(?:scsi|mpath)$/.test(one.agent) && lastOption(one.meta, 'provides') === undefined ? [hit(file, one, `${one.id} has no meta attribute provides=unfencing`)] : []),
+    evaluate: (estate) => eachResource(estate, (file, one) => /^stonith:fence_(?:scsi|mpath)$/.test(one.agent) && lastOption(one.meta, 'provides') === undefined ? [hit(file, one, `${one.id} has no meta attribute provides=unfencing`)] : []),
   },
   {
     id: 'PE08', letter: 'H', effect: 'outage', source: 'cluster-glue: external/ssh, null, meatware; fence-agents: agents/kdump',
@@ -241,10 +240,11 @@ const rules: readonly Rule[] = [
     title: 'A fence device for several nodes has one fixed plug',
     explanation: 'One plug is one machine. Fencing of the other node fails, or switches off the wrong one.',
     remediation: 'Remove plug (port) and pcmk_host_list, and write `pcmk_host_map="NODE1:PLUG1;NODE2:PLUG2"`.',
-    evaluate: (estate) => each(estate, (file, one) => {
+    evaluate: (estate) => eachResource(estate, (file, one) => {
+      if (!isFence(one)) return [];
       const plug = lastOption(one.attributes, 'plug') ?? lastOption(one.attributes, 'port');
       const nodes = new Set(parameter(one, 'pcmk_host_list').trim().split(/[\s,;]+/).map((name) => name.replace(/\.[a-z].*/i, '')));
-      return isFence(one) && plug !== undefined && nodes.size > 1 && !/^\d{3,}$/.test(plug.value) ? [hit(file, plug, `${one.id} stands for ${nodes.size} nodes`)] : [];
+      return plug !== undefined && nodes.size > 1 && !/^\d{3,}$/.test(plug.value) ? [hit(file, plug, `${one.id} stands for ${nodes.size} nodes`)] : [];
     }),
   },
   {
@@ -270,17 +270,13 @@ const rules: readonly Rule[] = [
     title: 'A clone of a service does not run once on every node',
     explanation: 'With fewer copies than nodes it stays stopped on some. Unique copies of a plain service all see one process, and count as active many times.',
     remediation: 'Remove the option from the clone: `pcs resource meta CLONE NAME=`.',
-    evaluate: (estate) => each(estate, (file, { agent, clone, group }) => group !== undefined || !(UNIT.test(agent) || /:(?:apache|nginx|ping)$/.test(agent)) ? [] : (clone?.meta ?? [])
+    evaluate: (estate) => eachResource(estate, (file, { agent, clone, group }) => group !== undefined || !(UNIT.test(agent) || /:(?:apache|nginx|ping)$/.test(agent)) ? [] : (clone?.meta ?? [])
       .filter(({ key, value }) => (key === 'globally-unique' && /^true$/i.test(value)) || (key === 'clone-max' && Number(value) < file.document.nodes.length))
       .map((option) => hit(file, option, `${clone?.id ?? ''} has ${option.key}=${option.value}`))),
   },
 ]; // prettier-ignore
 
 export default rules;
-
-function each(estate: Estate, check: (file: PacemakerFile, one: PacemakerResource) => readonly Hit[]): readonly Hit[] {
-  return eachCluster(estate, (file) => file.document.resources.flatMap((one) => check(file, one)));
-}
 
 function isFence({ agent }: PacemakerResource): boolean {
   return agent.startsWith('stonith:');

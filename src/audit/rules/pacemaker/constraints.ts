@@ -2,6 +2,7 @@
 // Manual: Pacemaker Explained (constraints, rules)
 import type { PacemakerConstraint, PacemakerResource } from '../../../formats/pacemaker-document.ts';
 import { scoreOf } from '../../../formats/pacemaker-document.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { grouped } from '../../../lib/grouped.ts';
 import type { AuditFile } from '../../estate.ts';
 import { lastOption } from '../../estate.ts';
@@ -247,7 +248,7 @@ export default rules;
 /** The constraints of a kind between two names that the text has both. */
 function pairs(file: PacemakerFile, kind: PacemakerConstraint['kind']): readonly Pair[] {
   if (SETS.test(file.text)) return [];
-  return file.document.constraints.flatMap((constraint) => {
+  return flatMapped(file.document.constraints, (constraint) => {
     if (constraint.kind !== kind || constraint.resources.length !== 2) return [];
     const [first, second] = constraint.resources.map((name) => file.view(byName).get(name));
     return first === undefined || second === undefined ? [] : [{ constraint, first, second }];

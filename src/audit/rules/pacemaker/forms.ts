@@ -2,11 +2,12 @@
 // From lib/common/options.c, strings.c and lib/pengine of Pacemaker 3.0.0, resource-agents and fence-agents 4.16
 import type { Option } from '../../../formats/document.ts';
 import type { PacemakerResource } from '../../../formats/pacemaker-document.ts';
-import type { AuditFile, Estate } from '../../estate.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
+import type { AuditFile } from '../../estate.ts';
 import { lastOption } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { eachCluster, hasRoles, parameter } from '../../views/pacemaker.ts';
+import { eachCluster, eachResource, hasRoles, parameter } from '../../views/pacemaker.ts';
 import { isBlank } from '../../views/stand-ins.ts';
 
 type PacemakerFile = AuditFile<'pacemaker'>;
@@ -62,21 +63,21 @@ const rules: readonly Rule[] = [
     title: 'An option of Pacemaker has a word that it does not know',
     explanation: 'Pacemaker takes the default in its place; a wrong on-fail it refuses.',
     remediation: 'Write one of the values that are named; `crm_verify -LVV` checks the cluster.',
-    evaluate: (estate) => eachCluster(estate, (file) => misfits(file, ownOptions(file), WORDS)),
+    evaluate: (estate) => eachCluster(estate, (file) => misfits(file, file.view(ownOptions), WORDS)),
   },
   {
     id: 'PE33', letter: 'H', effect: 'upkeep', source: 'Pacemaker: crm_get_msec, pcmk_parse_interval_spec in lib/common/strings.c; seen with Pacemaker 3.0.0',
     title: 'A time has a unit that Pacemaker does not know',
     explanation: 'There are no days or weeks. A property keeps its default; an interval or failure-timeout is 0, so the monitor does not recur or the failure never expires.',
     remediation: 'Write 24h for a day.',
-    evaluate: (estate) => eachCluster(estate, (file) => misfits(file, ownOptions(file), TIMES)),
+    evaluate: (estate) => eachCluster(estate, (file) => misfits(file, file.view(ownOptions), TIMES)),
   },
   {
     id: 'PE34', letter: 'H', effect: 'outage', source: 'resource-agents 4.16: heartbeat/IPaddr2, findif.sh, Filesystem, LVM-activate, pgsql, galera',
     title: 'A parameter that its agent refuses',
     explanation: 'The agent fails the start, and the resource runs on no node.',
     remediation: 'Run `pcs resource update RESOURCE NAME=VALUE`, then `pcs resource cleanup RESOURCE`.',
-    evaluate: (estate) => each(estate, (file, one) => [...misfits(file, one.attributes, PARAMETERS.get(one.agent) ?? []), ...addressFaults(file, one), ...unlistedMember(file, one)]),
+    evaluate: (estate) => eachResource(estate, (file, one) => [...misfits(file, one.attributes, PARAMETERS.get(one.agent) ?? []), ...addressFaults(file, one), ...unlistedMember(file, one)]),
   },
   {
     id: 'PE35', letter: 'H', effect: 'outage', source: 'fence-agents: lib/fencing.py.py; Pacemaker: lib/common/options.c; seen with fence-agents 4.16.0',
@@ -84,7 +85,7 @@ const rules: readonly Rule[] = [
     explanation: 'The device fails or is not asked when a node is to be fenced, and nothing takes over.',
     remediation: 'Run `pcs stonith update DEVICE NAME=VALUE`. Only the options that begin with pcmk_ take a unit.',
     // Agents that are not built on the common library read their options themselves.
-    evaluate: (estate) => each(estate, (file, { agent, attributes }) => /^stonith:fence_(?!xvm|virt$|kdump|legacy)/.test(agent) ? misfits(file, attributes, FENCING) : []),
+    evaluate: (estate) => eachResource(estate, (file, { agent, attributes }) => /^stonith:fence_(?!xvm|virt$|kdump|legacy)/.test(agent) ? misfits(file, attributes, FENCING) : []),
   },
   {
     id: 'PE36', letter: 'H', effect: 'upkeep', source: 'resource-agents and fence-agents 4.16: the metadata of the agents',
@@ -92,7 +93,7 @@ const rules: readonly Rule[] = [
     explanation: 'The agent does not read it and goes by its default: another interface or file, or no account.',
     remediation: 'Run `pcs resource update RESOURCE WRONG= RIGHT=VALUE`; `pcs resource describe AGENT` has the names.',
     judgesName: true,
-    evaluate: (estate) => each(estate, (file, { agent, attributes }) => attributes.flatMap((option) => {
+    evaluate: (estate) => eachResource(estate, (file, { agent, attributes }) => flatMapped(attributes, (option) => {
       const meant = MISTAKEN.get(agent)?.get(option.key);
       return meant === undefined ? [] : [hit(file, option, `${agent} calls \`${option.key}\` \`${meant}\``)];
     })),
@@ -103,7 +104,8 @@ const rules: readonly Rule[] = [
     explanation: 'Pacemaker tells operations apart by name and interval only: it logs an error at each decision, and one of the two does not run.',
     remediation: 'Remove one, or give it another interval.',
     // Those of promotable clones are told by PC48.
-    evaluate: (estate) => each(estate, (file, one) => {
+    evaluate: (estate) => eachResource(estate, (file, one) => {
+      if (one.operations.length < 2) return [];
       const seen = new Set<string>();
       return hasRoles(one) || file.document.isScript === true ? [] : one.operations.filter(({ name }) => name === 'monitor').flatMap((operation) => {
         const interval = lastOption(operation.options, 'interval')?.value.replace(/(?<=\d)s$/, '') ?? '0';
@@ -117,24 +119,22 @@ const rules: readonly Rule[] = [
 
 export default rules;
 
-function each(estate: Estate, check: (file: PacemakerFile, one: PacemakerResource) => readonly Hit[]): readonly Hit[] {
-  return eachCluster(estate, (file) => file.document.resources.flatMap((one) => check(file, one)));
-}
-
 /** What Pacemaker reads itself, each once: members of a cloned group share their clone. */
 function ownOptions({ document }: PacemakerFile): readonly Option[] {
-  const ofResources = document.resources.flatMap(({ meta, clone, operations }) =>
-    meta.concat(clone?.meta ?? [], operations.flatMap(({ options }) => options)),
+  const ofResources = flatMapped(document.resources, ({ meta, clone, operations }) =>
+    meta.concat(clone?.meta ?? [], flatMapped(operations, ({ options }) => options)),
   ); // prettier-ignore
   return [...new Set([...document.properties, ...(document.defaults ?? []), ...ofResources])];
 }
 
 function misfits(file: PacemakerFile, options: readonly Option[], forms: readonly Form[]): readonly Hit[] {
-  return options.flatMap((option) => {
-    const [, taken, words = ''] = forms.find(([names]) => names.test(option.key)) ?? [];
+  return flatMapped(options, (option) => {
+    const form = forms.find((one) => one[0].test(option.key));
+    if (form === undefined) return [];
+    const [, taken, words] = form;
     // Quotes and line ends of a shell or a page.
     const value = option.value.replaceAll(/["'“”″‘’\\;,]/g, '').trim();
-    const fits = taken === undefined || isBlank(value) || value === '#default' || taken.test(value);
+    const fits = taken.test(value) || isBlank(value) || value === '#default';
     return fits ? [] : [hit(file, option, `${option.key} is \`${value}\`; it may be ${words}`)];
   });
 }
@@ -142,6 +142,7 @@ function misfits(file: PacemakerFile, options: readonly Option[], forms: readonl
 function addressFaults(file: PacemakerFile, one: PacemakerResource): readonly Hit[] {
   if (one.agent !== 'ocf:heartbeat:IPaddr2') return [];
   const [mask, label] = ['cidr_netmask', 'iflabel'].map((key) => lastOption(one.attributes, key));
+  if (mask === undefined && label === undefined) return [];
   const whole = `${parameter(one, 'nic')}:${label?.value ?? ''}`;
   return [
     ...(mask !== undefined && /^[\d.]+$/.test(parameter(one, 'ip')) && Number(mask.value) > 32 ? [hit(file, mask, `cidr_netmask is ${mask.value} for an IPv4 address`)] : []),

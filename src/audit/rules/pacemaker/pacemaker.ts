@@ -1,11 +1,19 @@
 // PC: Pacemaker and SBD. Whether a lost node is really off before others take over, and whether anything may move.
 // Manuals: Pacemaker Explained (cluster options, fencing), sbd(8), pcs(8)
 import type { PacemakerResource } from '../../../formats/pacemaker-document.ts';
-import type { AuditFile, Estate } from '../../estate.ts';
+import type { AuditFile } from '../../estate.ts';
 import { lastOption } from '../../estate.ts';
 import { hit, needsLiveData } from '../../rule.ts';
-import type { Hit, Rule } from '../../rule.ts';
-import { byName, isReplica, isWhole, propertyOf, resourceDefaults, voters } from '../../views/pacemaker.ts';
+import type { Rule } from '../../rule.ts';
+import {
+  byName,
+  eachCluster,
+  isReplica,
+  isWhole,
+  propertyOf,
+  resourceDefaults,
+  voters,
+} from '../../views/pacemaker.ts';
 import { clusterFiles } from '../../views/cluster-files.ts';
 
 const EXPLAINED = 'Pacemaker Explained';
@@ -21,7 +29,7 @@ const rules: readonly Rule[] = [
     title: 'Fencing is switched off',
     explanation: 'A node that hangs is taken for dead while it still writes: data is corrupted.',
     remediation: 'Configure fence devices and run `pcs property set stonith-enabled=true`, or `fencing-enabled=true` where that is the name.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const option = propertyOf(file, 'stonith-enabled');
       return option === undefined || fences(file) ? [] : [hit(file, option, `${option.key} is false`)];
     }),
@@ -32,7 +40,7 @@ const rules: readonly Rule[] = [
     explanation: 'A node that cannot be fenced stops the recovery: its resources stay down.',
     remediation: 'Write a fence device for every node (pcmk_host_list or pcmk_host_map).',
     missesLines: true,
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const devices = file.document.resources.filter(isFence);
       if (file.document.resources.length === 0) return [];
       // SBD without a disk fences by the watchdog alone.
@@ -60,21 +68,21 @@ const rules: readonly Rule[] = [
     title: 'A fence device with action or method=cycle',
     explanation: 'The device does another thing than asked, or cannot prove that the node is off.',
     remediation: 'Remove `action`, write method=onoff.',
-    evaluate: (estate) => each(estate, (file) => file.document.resources.filter(isFence).flatMap((device) => device.attributes.filter(({ key, value: text }) => key === 'action' || (key === 'method' && text === 'cycle')).map((option) => hit(file, option, `${device.id}: ${option.key}=${option.value}`)))),
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.resources.filter(isFence).flatMap((device) => device.attributes.filter(({ key, value: text }) => key === 'action' || (key === 'method' && text === 'cycle')).map((option) => hit(file, option, `${device.id}: ${option.key}=${option.value}`)))),
   },
   {
     id: 'PC13', letter: 'H', effect: 'outage', source: 'pcs resource clear; SUSE Trento check FA37C7',
     title: 'A ban or move was left behind',
     explanation: '`move`, `migrate` and `ban` leave this constraint. cli-prefer pins the resource to one node and draws it back there, whatever its stickiness; cli-ban keeps it off a node, also when no other is left.',
     remediation: 'Remove it: `pcs resource clear RESOURCE` or `crm resource clear RESOURCE` (older: `unmigrate`). The resource may move then.',
-    evaluate: (estate) => each(estate, (file) => file.document.constraints.filter(({ id }) => /^cli-(?:ban|prefer|standby)-/.test(id)).map((constraint) => hit(file, constraint, `the constraint ${constraint.id}`))),
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.constraints.filter(({ id }) => /^cli-(?:ban|prefer|standby)-/.test(id)).map((constraint) => hit(file, constraint, `the constraint ${constraint.id}`))),
   },
   {
     id: 'PC14', letter: 'M', effect: 'outage', source: `${EXPLAINED}: priority-fencing-delay; pcmk_delay_max`,
     title: 'Two nodes without a fencing delay',
     explanation: 'When their link fails, both nodes shoot each other and nothing is left.',
     remediation: 'Run `pcs property set priority-fencing-delay=15s` and `pcs resource defaults update priority=1`: without priorities nobody waits. Or give one device pcmk_delay_base.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const delayed = propertyOf(file, 'priority-fencing-delay') !== undefined || file.document.resources.some((device) => device.attributes.some(({ key }) => /^(?:pcmk_delay_(?:max|base)|delay)$/.test(key)));
       const [first] = file.document.resources.filter(isFence);
       return voters(file) !== 2 || first === undefined || delayed ? [] : [hit(file, first, 'neither priority-fencing-delay nor pcmk_delay_max')];
@@ -85,7 +93,7 @@ const rules: readonly Rule[] = [
     title: 'stonith-timeout below the time a device needs',
     explanation: 'Fencing counts as failed while it still runs: recovery stops.',
     remediation: 'Write a stonith-timeout above the longest power_timeout, pcmk_reboot_timeout or 1.2 x msgwait.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const limit = propertyOf(file, 'stonith-timeout');
       const needs = Math.max(0, ...file.document.resources.filter(isFence).flatMap(({ agent, attributes }) => {
         const set = attributes.filter(({ key }) => /^(?:power_timeout|pcmk_(?:reboot|off)_timeout|shell_timeout)$/.test(key)).map((option) => seconds(option.value));
@@ -99,7 +107,7 @@ const rules: readonly Rule[] = [
     title: 'Work goes on without quorum',
     explanation: 'Both sides of a cut cluster start everything: data is corrupted.',
     remediation: 'Run `pcs property set no-quorum-policy=stop` (or freeze). Two nodes first need `two_node: 1` and fencing, or the survivor stops all; with Corosync 1 they keep ignore and need fencing.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const policy = propertyOf(file, 'no-quorum-policy');
       const [count, isFenced] = [voters(file), file.document.resources.some(isFence) && fences(file)];
       // Of two nodes that fence each other one is left, as with two_node.
@@ -133,7 +141,7 @@ const rules: readonly Rule[] = [
     title: 'Clones with an order but without interleave',
     explanation: 'One node’s failure restarts the service on all nodes.',
     remediation: 'Run `pcs resource meta CLONE interleave=true`.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       // Interleaving is only between clones, and only the one that waits is asked (pcmk_sched_instances.c).
       const mayBeClone = (name: string): boolean => file.view(byName).get(name)?.some(({ clone }) => clone !== undefined) ?? true;
       const ordered = new Set(file.document.constraints.filter(({ kind, resources }) => kind === 'order' && resources.filter(mayBeClone).length > 1).flatMap(({ resources }) => resources.slice(1)));
@@ -145,7 +153,7 @@ const rules: readonly Rule[] = [
     title: 'Failures are forgotten too soon',
     explanation: 'A service that cannot run is started over and over on the same node.',
     remediation: 'Write a failure-timeout of several minutes.',
-    evaluate: (estate) => each(estate, (file) => file.document.resources.flatMap(({ id, meta }) => {
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.resources.flatMap(({ id, meta }) => {
       const option = lastOption(meta, 'failure-timeout');
       return option !== undefined && seconds(option.value) > 0 && seconds(option.value) < SHORT_TIMEOUT_SECONDS ? [hit(file, option, `${id}: failure-timeout ${option.value}`)] : [];
     })),
@@ -155,7 +163,7 @@ const rules: readonly Rule[] = [
     title: 'Too little time for Galera or RabbitMQ to start',
     explanation: 'A member that still recovers is killed and started again: it never comes back.',
     remediation: 'Write start and promote time-outs of 300 s.',
-    evaluate: (estate) => each(estate, (file) => file.document.resources.filter(({ agent }) => /galera|rabbitmq/.test(agent)).flatMap(({ id, operations }) => operations.filter(({ name }) => name === 'start' || name === 'promote').flatMap((operation) => {
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.resources.filter(({ agent }) => /galera|rabbitmq/.test(agent)).flatMap(({ id, operations }) => operations.filter(({ name }) => name === 'start' || name === 'promote').flatMap((operation) => {
       const limit = lastOption(operation.options, 'timeout');
       return limit !== undefined && seconds(limit.value) < SHORT_TIMEOUT_SECONDS * 2 ? [hit(file, limit, `${id}: ${operation.name} may take ${limit.value}`)] : [];
     }))),
@@ -165,7 +173,7 @@ const rules: readonly Rule[] = [
     title: 'Maintenance was left on',
     explanation: 'Nothing is started anywhere when something fails.',
     remediation: 'Run `pcs property set maintenance-mode=false`, `pcs node unstandby --all`, `pcs resource manage RESOURCE`, when nobody works on it any more: Pacemaker then starts, stops and moves resources at once.',
-    evaluate: (estate) => each(estate, (file) => [
+    evaluate: (estate) => eachCluster(estate, (file) => [
       ...file.document.properties.filter(({ key, value: text }) => key === 'maintenance-mode' && !isFalse(text)).map((option) => hit(file, option, 'maintenance-mode is on')),
       ...file.document.nodes.flatMap(({ name, attributes }) => attributes.filter(({ key, value: text }) => /^(?:standby|maintenance)$/.test(key) && !isFalse(text) && text !== 'off').map((option) => hit(file, option, `${name} is in ${option.key}`))),
       ...file.document.resources.flatMap(({ id, meta }) => meta.filter(({ key, value: text }) => key === 'is-managed' && isFalse(text)).map((option) => hit(file, option, `${id} is not managed`))),
@@ -193,7 +201,7 @@ const rules: readonly Rule[] = [
     title: 'A resource that nobody looks at',
     explanation: 'Once started it counts as healthy for ever: when the service dies, nothing restarts or moves it.',
     remediation: 'Run `pcs resource update RESOURCE op monitor interval=10s timeout=20s`.',
-    evaluate: (estate) => each(estate, (file) => file.document.resources
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.resources
       .filter((resource) => file.document.isScript !== true && !isFence(resource) && !/:(?:Dummy|remote)$/.test(resource.agent))
       .filter(({ operations }) => !operations.some(({ name, options }) => name === 'monitor' && seconds(lastOption(options, 'interval')?.value ?? '0') !== 0))
       .map((resource) => hit(file, resource, `${resource.id} has no monitor operation`))),
@@ -201,10 +209,6 @@ const rules: readonly Rule[] = [
 ]; // prettier-ignore
 
 export default rules;
-
-function each(estate: Estate, check: (file: ClusterFile) => readonly Hit[]): readonly Hit[] {
-  return estate.view(clusterFiles).flatMap(check);
-}
 
 function fences(file: ClusterFile): boolean {
   return !isFalse(propertyOf(file, 'stonith-enabled')?.value ?? 'true');

@@ -2,12 +2,11 @@
 // Manual: Pacemaker Explained (constraints, groups, rules)
 import type { PacemakerConstraint, PacemakerResource } from '../../../formats/pacemaker-document.ts';
 import { grouped } from '../../../lib/grouped.ts';
-import type { AuditFile, Estate } from '../../estate.ts';
+import type { AuditFile } from '../../estate.ts';
 import { lastOption } from '../../estate.ts';
 import { hit } from '../../rule.ts';
-import type { Hit, Rule } from '../../rule.ts';
-import { groups, isReplica, isWhole, namesOf, showsConstraints } from '../../views/pacemaker.ts';
-import { clusterFiles } from '../../views/cluster-files.ts';
+import type { Rule } from '../../rule.ts';
+import { eachCluster, groups, isReplica, isWhole, namesOf, showsConstraints } from '../../views/pacemaker.ts';
 
 type PacemakerFile = AuditFile<'pacemaker'>;
 const EXPLAINED = 'Pacemaker Explained';
@@ -23,8 +22,8 @@ const rules: readonly Rule[] = [
     title: 'Nothing keeps a service with its address or file system',
     explanation: 'Pacemaker spreads resources over the nodes, and an order alone does not keep them together. The address stays where the service has failed, or never was.',
     remediation: 'Run `pcs resource group add GROUP FILESYSTEM ADDRESS SERVICE`; for a cloned service `pcs constraint colocation add ADDRESS with SERVICE-clone INFINITY`.',
-    evaluate: (estate) => each(estate, (file) => {
-      if (!showsConstraints(file) || UNREAD.test(file.text)) return [];
+    evaluate: (estate) => eachCluster(estate, (file) => {
+      if (!file.document.resources.some(({ agent }) => SERVICE.test(agent)) || !showsConstraints(file) || UNREAD.test(file.text)) return [];
       const tied = new Set(constraints(file, 'colocation').filter(({ score }) => score !== 0).flatMap(({ resources }) => resources));
       // A group of nothing but addresses is as loose as one of them.
       const mixed = new Set(file.document.resources.filter(({ agent, id }) => !ADDRESS.test(agent) || tied.has(id)).flatMap(({ group }) => group ?? []));
@@ -40,7 +39,7 @@ const rules: readonly Rule[] = [
     title: 'A group starts a resource before what it stands on',
     explanation: 'The service does not find its files, or the mount its device. At the stop the file system is still in use, and the node is fenced.',
     remediation: 'List the volume group, then the file system, then the service: `pcs resource group add GROUP RESOURCE --before OTHER`. That restarts the members behind it.',
-    evaluate: (estate) => each(estate, (file) => groups(file).flatMap((members) => {
+    evaluate: (estate) => eachCluster(estate, (file) => groups(file).flatMap((members) => {
       const files = members.find(({ agent }) => FILES.test(agent));
       if (files === undefined) return [];
       const [before, after] = [members.slice(0, members.indexOf(files)), members.slice(members.indexOf(files))];
@@ -56,7 +55,7 @@ const rules: readonly Rule[] = [
     title: 'A service runs with its file system, but does not wait for it',
     explanation: 'Both start at once: the service fails on an empty directory, or writes below the mount point.',
     remediation: 'Run `pcs constraint order FILESYSTEM then SERVICE`, or put both into a group.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       if (!showsConstraints(file) || UNREAD.test(file.text)) return [];
       const ordered = new Set(constraints(file, 'order').flatMap(({ resources }) => resources));
       const byId = new Map(file.document.resources.map((one) => [one.id, one]));
@@ -73,7 +72,7 @@ const rules: readonly Rule[] = [
     title: 'A constraint contradicts a group or another constraint',
     explanation: 'Each resource waits for the other, or may not run where it must: they stay stopped without any failure.',
     remediation: 'Remove the constraint with `pcs constraint remove ID`. A group already keeps its members together and in order.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const byId = new Map(file.document.resources.map((one) => [one.id, one]));
       const orders = new Set<string>();
       const hasStops = /:(?:stop|demote)\b|-action="(?:stop|demote)/.test(file.text);
@@ -95,10 +94,11 @@ const rules: readonly Rule[] = [
     title: 'A location names a node that the cluster does not have',
     explanation: 'The constraint does nothing. Short and full names are different nodes.',
     remediation: 'Make it anew with the name that `crm_node -l` prints.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const { nodes, resources } = file.document;
+      if (nodes.length < 2) return [];
       const known = new Set([...nodes.map(({ name }) => name), ...resources.flatMap(({ id, meta }) => [id, lastOption(meta, 'remote-node')?.value ?? id])].map((name) => name.toLowerCase()));
-      return nodes.length < 2 ? [] : constraints(file, 'location').filter(({ node }) => node !== undefined && !known.has(node.toLowerCase()) && !isReplica(node)).map((one) => hit(file, one, `${one.id} names ${one.node ?? ''}`));
+      return constraints(file, 'location').filter(({ node }) => node !== undefined && !known.has(node.toLowerCase()) && !isReplica(node)).map((one) => hit(file, one, `${one.id} names ${one.node ?? ''}`));
     }),
   },
   {
@@ -106,7 +106,7 @@ const rules: readonly Rule[] = [
     title: 'A resource is banned from every node',
     explanation: 'It stays stopped without any failure. Each `move` without a target and each `ban` leaves such a constraint.',
     remediation: 'Run `pcs resource clear RESOURCE`, or `pcs constraint remove ID`.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const { nodes } = file.document;
       if (nodes.length < 2 || /remote-node|:remote\b|type="?remote/.test(file.text)) return [];
       const bans = constraints(file, 'location').filter(({ score, resources: names }) => score === -Infinity && names.length === 1);
@@ -121,7 +121,7 @@ const rules: readonly Rule[] = [
     title: 'The result of the ping moves nothing, or stops all',
     explanation: 'The agent only sets an attribute on the nodes where it runs. Without a rule on it resources stay on a node that is cut off; a rule on an attribute that nobody sets bans them.',
     remediation: 'Clone the ping, part its hosts by blanks, and run `pcs constraint location RESOURCE rule score=-INFINITY pingd lt 1 or not_defined pingd`; the attribute is the `name` of the ping, by default pingd.',
-    evaluate: (estate) => each(estate, (file) => file.document.resources.filter(({ agent }) => agent === 'ocf:pacemaker:ping').flatMap((ping) => {
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.resources.filter(({ agent }) => agent === 'ocf:pacemaker:ping').flatMap((ping) => {
       if (value(ping, 'host_list').includes(',')) return [hit(file, ping, `host_list of ${ping.id} has a comma`)];
       if (!showsConstraints(file)) return [];
       if (ping.clone === undefined) return [hit(file, ping, `${ping.id} is not cloned`)];
@@ -134,14 +134,17 @@ const rules: readonly Rule[] = [
     title: 'A resource moves back when its preferred node returns',
     explanation: 'The preference is stronger than the stickiness: each failure interrupts the service twice.',
     remediation: 'Run `pcs resource defaults update resource-stickiness=100`, and give the location a lower score, such as 50.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const sticky = [...file.text.matchAll(/resource-stickiness(?:" value)?[=:] ?"?(\w+)/g)].map(([, text = '']) => (/^\d/.test(text) ? Number(text) : Infinity));
       const most = sticky.reduce((a, b) => Math.max(a, b), 0);
+      const isFree = most === 0 && isWhole(file);
+      const strong = constraints(file, 'location').map(asPreference).filter(({ score = 0 }) => (isFree ? score > 0 : score === Infinity && most < Infinity));
+      if (strong.length === 0) return [];
       const plain = new Set(file.document.resources.filter(({ agent, clone }) => clone === undefined && !agent.startsWith('stonith:')).flatMap(namesOf));
       const known = new Set(file.document.resources.flatMap(namesOf));
       // An excerpt may leave out the resource, and a stickiness that only INFINITY is sure to beat.
       const isPlain = (name: string): boolean => plain.has(name) || (!isWhole(file) && !known.has(name) && !/fenc|stonith|ipmi|clone/i.test(name));
-      const pulls = constraints(file, 'location').map(asPreference).filter(({ id, score = 0, node, resources: [name = ''] }) => node !== undefined && isPlain(name) && !id.startsWith('cli-') && (most === 0 && isWhole(file) ? score > 0 : score === Infinity && most < Infinity));
+      const pulls = strong.filter(({ id, node, resources: [name = ''] }) => node !== undefined && isPlain(name) && !id.startsWith('cli-'));
       return file.text.includes('symmetric-cluster') ? [] : pulls.slice(0, 1).map((one) => hit(file, one, `${one.id} draws ${one.resources.join(' ')} back to ${one.node ?? ''}`));
     }),
   },
@@ -150,9 +153,10 @@ const rules: readonly Rule[] = [
     title: 'An address follows any instance, not the promoted one',
     explanation: 'It may stay on a replica, where clients cannot write.',
     remediation: 'Make the constraint anew: `pcs constraint colocation add ADDRESS with Promoted CLONE INFINITY` (before pcs 0.11: `with master`).',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const { resources } = file.document;
       const clones = new Set(resources.filter(({ agent, operations }) => /:(?:drbd|pgsqlms)$/.test(agent) || (/:(?:pgsql|mysql|redis|ovndb-servers)$/.test(agent) && operations.some(({ options }) => lastOption(options, 'role') !== undefined))).flatMap(({ clone }) => clone?.id ?? []));
+      if (clones.size === 0) return [];
       const addresses = new Set(resources.filter(({ agent }) => ADDRESS.test(agent)).flatMap(namesOf));
       // An address for readers is tied to the unpromoted role on purpose.
       if (/:(?:Slave|Unpromoted)\b|rsc-role="(?:Slave|Unpromoted)|with Unpromoted/.test(file.text)) return [];
@@ -164,7 +168,7 @@ const rules: readonly Rule[] = [
     title: 'DRBD is given to Pacemaker with the wrong name, count or device',
     explanation: 'The agent does not find its resource, nothing is copied, or the file system bypasses DRBD.',
     remediation: 'Write the name after `resource` as drbd_resource, `clone-max=2 promoted-max=1`, and mount /dev/drbdN, never the disk below it. If that was mounted, the copies differ: the peer needs a full resync.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const { resources } = file.document;
       const mounts = resources.filter(({ agent }) => FILES.test(agent));
       const disks = resources.filter(({ agent }) => agent === 'ocf:linbit:drbd');
@@ -183,7 +187,7 @@ const rules: readonly Rule[] = [
     title: 'One BMC stands for several nodes',
     explanation: 'A BMC switches its own host only. Fencing of the other node turns off the wrong one and reports success.',
     remediation: 'Make one fence device for each node, with the address of that node’s BMC and that node alone in pcmk_host_list.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const first = new Map<string, string>();
       return file.document.resources.filter(({ agent }) => /^stonith:fence_(?:ipmilan|idrac|ilo[345]|imm)$/.test(agent)).flatMap((device) => {
         const address = value(device, 'ip') || value(device, 'ipaddr');
@@ -202,11 +206,11 @@ const rules: readonly Rule[] = [
     title: 'Pacemaker is told not to recover or not to migrate',
     explanation: 'A failed resource stays down, or a guest is shut down and booted where a live migration was meant.',
     remediation: 'Remove `on-fail` from the monitor and unset stop-all-resources; for guests run `pcs resource meta RESOURCE allow-migrate=true`.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const migrates = file.text.includes('allow-migrate');
       return [
         ...file.document.properties.filter(({ key, value: text }) => key === 'stop-all-resources' && /^(?:true|yes|on|1)$/i.test(text)).map((option) => hit(file, option, 'stop-all-resources is on')),
-        ...file.document.resources.flatMap((one) => [
+        ...(/on-fail|migration_transport/.test(file.text) ? file.document.resources : []).flatMap((one) => [
           ...one.operations.filter(({ name }) => name === 'monitor').flatMap(({ options }) => options).filter(({ key, value: text }) => key === 'on-fail' && /^(?:block|stop|ignore)$/.test(text)).map((option) => hit(file, option, `the monitor of ${one.id} has on-fail=${option.value}`)),
           ...(!migrates && value(one, 'migration_transport') !== '' ? [hit(file, one, `${one.id} has migration_transport and no allow-migrate`)] : []),
         ]),
@@ -216,10 +220,6 @@ const rules: readonly Rule[] = [
 ]; // prettier-ignore
 
 export default rules;
-
-function each(estate: Estate, check: (file: PacemakerFile) => readonly Hit[]): readonly Hit[] {
-  return estate.view(clusterFiles).flatMap(check);
-}
 
 function constraints({ document }: PacemakerFile, kind: PacemakerConstraint['kind']): readonly PacemakerConstraint[] {
   return document.constraints.filter((constraint) => constraint.kind === kind);

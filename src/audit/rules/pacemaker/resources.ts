@@ -1,14 +1,11 @@
 // PC: resources of Pacemaker that do not start, do not come back, or stay where nothing serves them.
 // Manuals: Pacemaker Explained, fence_ipmilan(8), ocf_linbit_drbd(7)
 import type { PacemakerResource } from '../../../formats/pacemaker-document.ts';
-import type { AuditFile, Estate } from '../../estate.ts';
 import { lastOption } from '../../estate.ts';
 import { hit } from '../../rule.ts';
-import type { Hit, Rule } from '../../rule.ts';
-import { isWhole, propertyOf, resourceDefaults } from '../../views/pacemaker.ts';
-import { clusterFiles } from '../../views/cluster-files.ts';
+import type { Rule } from '../../rule.ts';
+import { eachCluster, isWhole, propertyOf, resourceDefaults } from '../../views/pacemaker.ts';
 
-type ClusterFile = AuditFile<'pacemaker'>;
 const EXPLAINED = 'Pacemaker Explained';
 const YES = /^(?:true|1|yes|on|y)$/i;
 const DEFAULT_WATCHDOG_SECONDS = 5;
@@ -20,7 +17,7 @@ const rules: readonly Rule[] = [
     explanation: 'The agent refuses to start: no node gets the disk, and nothing that lies on it runs.',
     remediation: 'Run `pcs resource promotable RESOURCE promoted-max=1 promoted-node-max=1 clone-max=2 clone-node-max=1 notify=true`; if it is a clone already, `pcs resource meta CLONE promotable=true notify=true`.',
     missesLines: true,
-    evaluate: (estate) => each(estate, (file) => file.document.resources.filter(({ agent }) => agent === 'ocf:linbit:drbd').flatMap((resource) => {
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.resources.filter(({ agent }) => agent === 'ocf:linbit:drbd').flatMap((resource) => {
       const { clone, meta, attributes } = resource;
       const quiet = YES.test(lastOption(attributes, 'ignore_missing_notifications')?.value ?? '');
       const told = YES.test((lastOption(clone?.meta ?? [], 'notify') ?? lastOption(meta, 'notify'))?.value ?? '');
@@ -32,14 +29,14 @@ const rules: readonly Rule[] = [
     title: 'Fencing speaks an IPMI that boards no longer answer',
     explanation: 'Boards of today take IPMI 2.0 only. The device fails when a node has to be switched off, and its services stay down.',
     remediation: 'Run `pcs stonith update DEVICE lanplus=1`, and ask the BMC for its state with `fence_ipmilan --lanplus --action=status` and its address and account.',
-    evaluate: (estate) => each(estate, (file) => file.document.resources.filter(({ agent, attributes }) => agent === 'stonith:fence_ipmilan' && !YES.test(lastOption(attributes, 'lanplus')?.value ?? '')).map((device) => hit(file, lastOption(device.attributes, 'lanplus') ?? device, `${device.id} has no lanplus=1`))),
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.resources.filter(({ agent, attributes }) => agent === 'stonith:fence_ipmilan' && !YES.test(lastOption(attributes, 'lanplus')?.value ?? '')).map((device) => hit(file, lastOption(device.attributes, 'lanplus') ?? device, `${device.id} has no lanplus=1`))),
   },
   {
     id: 'PC38', letter: 'H', effect: 'outage', source: `${EXPLAINED}: colocation; OpenStack HA guide: the address runs where HAProxy runs`,
     title: 'The floating address is not tied to the proxy',
     explanation: 'When HAProxy dies on the node with the address, the address stays there: users reach nothing, although another node serves.',
     remediation: 'Run `pcs constraint colocation add ADDRESS with HAPROXY-clone`.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const { resources, constraints } = file.document;
       const proxy = resources.find(({ agent }) => /haproxy/i.test(agent));
       if (proxy === undefined) return [];
@@ -52,7 +49,7 @@ const rules: readonly Rule[] = [
     title: 'The cluster waits less than the watchdog needs',
     explanation: 'Pacemaker stops itself on every node.',
     remediation: 'Run `pcs property set stonith-watchdog-timeout=SECONDS`, with twice SBD_WATCHDOG_TIMEOUT.',
-    evaluate: (estate) => each(estate, (file) => {
+    evaluate: (estate) => eachCluster(estate, (file) => {
       const limit = propertyOf(file, 'stonith-watchdog-timeout');
       const sbd = estate.of('env').filter(({ document }) => document.options.some(({ key }) => key.startsWith('SBD_')));
       const needs = Math.max(0, ...sbd.map(({ document }) => Number(lastOption(document.options, 'SBD_WATCHDOG_TIMEOUT')?.value ?? DEFAULT_WATCHDOG_SECONDS)));
@@ -65,7 +62,7 @@ const rules: readonly Rule[] = [
     title: 'A failure bans a node for ever',
     explanation: 'After so many failures the resource never runs there again until somebody cleans up: one day no node is left.',
     remediation: 'Run `pcs resource meta RESOURCE failure-timeout=600s`.',
-    evaluate: (estate) => each(estate, (file) => file.document.resources.flatMap((resource) => {
+    evaluate: (estate) => eachCluster(estate, (file) => file.document.resources.flatMap((resource) => {
       const all = [...(resource.clone?.meta ?? []), ...resource.meta];
       const most = lastOption(all, 'migration-threshold');
       const forgets = lastOption(all, 'failure-timeout') ?? file.view(resourceDefaults).get('failure-timeout');
@@ -88,10 +85,6 @@ const rules: readonly Rule[] = [
 ]; // prettier-ignore
 
 export default rules;
-
-function each(estate: Estate, check: (file: ClusterFile) => readonly Hit[]): readonly Hit[] {
-  return estate.view(clusterFiles).flatMap(check);
-}
 
 /** What constraints may call a resource: itself, its clone, its group. */
 function names({ id, clone, group }: PacemakerResource): readonly string[] {

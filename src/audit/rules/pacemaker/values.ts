@@ -2,12 +2,13 @@
 // Manuals: Pacemaker Explained; the metadata of the agents
 import type { Option } from '../../../formats/document.ts';
 import type { PacemakerResource } from '../../../formats/pacemaker-document.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { isWithinEdits } from '../../../lib/nearest.ts';
-import type { AuditFile, Estate } from '../../estate.ts';
+import type { AuditFile } from '../../estate.ts';
 import { lastOption } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { byName, nodeNames } from '../../views/pacemaker.ts';
+import { byName, eachResource, nodeNames } from '../../views/pacemaker.ts';
 import { undefinedNames } from '../../views/pacemaker-names.ts';
 import { clusterFiles } from '../../views/cluster-files.ts';
 
@@ -32,7 +33,7 @@ const rules: readonly Rule[] = [
     title: 'A fence device does not know its nodes',
     explanation: 'A comma parts the plugs of one node, not nodes; a node without a plug is dropped. Fencing fails when it is needed, and nothing takes over.',
     remediation: 'Write `pcmk_host_map="NODE:PLUG;NODE:PLUG"`, or `pcmk_host_list` when the device knows the nodes by their names.',
-    evaluate: (estate) => each(estate, (file, { id, agent, attributes }) => {
+    evaluate: (estate) => eachResource(estate, (file, { id, agent, attributes }) => {
       if (!agent.startsWith('stonith:')) return [];
       const [map, list, check] = ['pcmk_host_map', 'pcmk_host_list', 'pcmk_host_check'].map((key) => lastOption(attributes, key));
       if (map === undefined) return check?.value === 'static-list' && list === undefined ? [hit(file, check, `${id} has static-list and no list`)] : [];
@@ -46,7 +47,7 @@ const rules: readonly Rule[] = [
     title: 'A misspelt option of a resource',
     explanation: 'Pacemaker stores any name. The option that was meant keeps its default.',
     remediation: 'Remove it with `pcs resource update RESOURCE NAME=` (or `pcs resource meta`), and set the right name.',
-    evaluate: (estate) => each(estate, (file, resource) => [
+    evaluate: (estate) => eachResource(estate, (file, resource) => [
       ...misspelt(file, metaOf(file, resource), META),
       ...misspelt(file, resource.attributes, resource.agent.startsWith('stonith:') ? FENCING : (PARAMETERS.get(resource.agent) ?? [])),
     ]),
@@ -65,7 +66,7 @@ const rules: readonly Rule[] = [
     title: 'A resource that may run nowhere, or may not be promoted',
     explanation: 'It stays stopped or unpromoted without any failure, and so does all that is ordered after it or tied to it.',
     remediation: 'Run `pcs resource enable RESOURCE`. With symmetric-cluster=false each resource needs `pcs constraint location RESOURCE prefers NODE`.',
-    evaluate: (estate) => each(estate, (file, resource) => {
+    evaluate: (estate) => eachResource(estate, (file, resource) => {
       const role = metaOf(file, resource).find(({ key, value }) => key === 'target-role' && /^(?:stopped|slave|unpromoted)$/i.test(value));
       if (role !== undefined) return [hit(file, role, `${resource.id} has the target-role ${role.value}`)];
       if (resource !== file.document.resources[0]) return [];
@@ -80,7 +81,7 @@ const rules: readonly Rule[] = [
     title: 'A floating address is written with its prefix',
     explanation: 'The agent takes a bare address only: it answers "not configured", and the address comes up on no node.',
     remediation: 'Run `pcs resource update RESOURCE ip=ADDRESS cidr_netmask=PREFIX`.',
-    evaluate: (estate) => each(estate, (file, { agent, attributes }) => {
+    evaluate: (estate) => eachResource(estate, (file, { agent, attributes }) => {
       const address = lastOption(attributes, 'ip');
       return agent === 'ocf:heartbeat:IPaddr2' && address?.value.includes('/') === true ? [hit(file, address, `ip is ${address.value}`)] : [];
     }),
@@ -125,13 +126,6 @@ const rules: readonly Rule[] = [
 
 export default rules;
 
-function each(
-  estate: Estate,
-  check: (file: PacemakerFile, resource: PacemakerResource) => readonly Hit[],
-): readonly Hit[] {
-  return estate.view(clusterFiles).flatMap((file) => file.document.resources.flatMap((one) => check(file, one)));
-}
-
 /** Those of a clone count with its first resource, so that they are told once. */
 function metaOf(file: PacemakerFile, resource: PacemakerResource): readonly Option[] {
   const { clone } = resource;
@@ -140,7 +134,7 @@ function metaOf(file: PacemakerFile, resource: PacemakerResource): readonly Opti
 }
 
 function misspelt(file: PacemakerFile, options: readonly Option[], known: readonly string[]): readonly Hit[] {
-  return options.flatMap((option) => {
+  return flatMapped(options, (option) => {
     const meant = known.includes(option.key) ? undefined : known.find((name) => isWithinEdits(option.key, name, 2));
     return meant === undefined ? [] : [hit(file, option, `\`${option.key}\` is no option; \`${meant}\` is one`)];
   });

@@ -3,12 +3,12 @@
 import type { PacemakerDocument, PacemakerResource } from '../../../formats/pacemaker-document.ts';
 import { isWithinEdits } from '../../../lib/nearest.ts';
 import { grouped } from '../../../lib/grouped.ts';
-import type { AuditFile, Estate } from '../../estate.ts';
+import type { AuditFile } from '../../estate.ts';
 import { lastOption } from '../../estate.ts';
 import { hit } from '../../rule.ts';
-import type { Hit, Rule } from '../../rule.ts';
+import type { Rule } from '../../rule.ts';
 import { hasGaps } from '../../views/gaps.ts';
-import { isWhole, namesOf, propertyOf } from '../../views/pacemaker.ts';
+import { eachResource, isWhole, namesOf, propertyOf } from '../../views/pacemaker.ts';
 import { clusterFiles } from '../../views/cluster-files.ts';
 
 const EXPLAINED = 'Pacemaker Explained';
@@ -38,7 +38,7 @@ const rules: readonly Rule[] = [
     explanation: 'Pacemaker mounts it where DRBD is Secondary, or before the promotion. The mount fails, and the service stays down after a failover.',
     remediation: 'Run `pcs constraint colocation add FS with Promoted DRBD-clone INFINITY` (before pcs 0.11: `with master`) and `pcs constraint order promote DRBD-clone then start FS`.',
     missesLines: true,
-    evaluate: (estate) => each(estate, (file, resource) => {
+    evaluate: (estate) => eachResource(estate, (file, resource) => {
       const onDrbd = resource.agent.endsWith(':Filesystem') && lastOption(resource.attributes, 'device')?.value.startsWith('/dev/drbd') === true;
       // The reader of `pcs config` passes over sets.
       if (!onDrbd || !file.view(hasDrbd) || file.view(hasSets)) return [];
@@ -52,7 +52,7 @@ const rules: readonly Rule[] = [
     title: 'An option of Pacemaker among the parameters of the agent',
     explanation: 'It is handed to the agent, which does not know it: the resource does not stick, move or count its failures as written.',
     remediation: 'Run `pcs resource update RESOURCE OPTION=` and `pcs resource meta RESOURCE OPTION=VALUE`; options of a clone belong to the clone.',
-    evaluate: (estate) => each(estate, (file, { id, attributes }) => attributes.filter(({ key }) => META.test(key)).map((option) => hit(file, option, `${option.key} of ${id} is a meta attribute`))),
+    evaluate: (estate) => eachResource(estate, (file, { id, attributes }) => attributes.filter(({ key }) => META.test(key)).map((option) => hit(file, option, `${option.key} of ${id} is a meta attribute`))),
   },
   {
     id: 'PC47', letter: 'C', effect: 'outage', source: 'resource-agents and drbd-utils: parameters with required="1" in the metadata of the agents',
@@ -60,7 +60,7 @@ const rules: readonly Rule[] = [
     explanation: 'The agent answers "not configured", and the resource starts on no node.',
     remediation: 'Run `pcs resource update RESOURCE NAME=VALUE`; `pcs resource describe AGENT` has the names.',
     missesLines: true,
-    evaluate: (estate) => each(estate, (file, resource) => {
+    evaluate: (estate) => eachResource(estate, (file, resource) => {
       const missing = (REQUIRED.get(resource.agent) ?? []).filter((key) => lastOption(resource.attributes, key) === undefined);
       const astray = missing.find((key) => [...resource.meta, ...resource.operations.flatMap(({ options }) => options)].some((option) => option.key === key));
       if (astray !== undefined) return [hit(file, resource, `${astray} of ${resource.id} stands behind op or meta, and is no parameter there`)];
@@ -73,9 +73,10 @@ const rules: readonly Rule[] = [
     title: 'The promoted instance is not monitored',
     explanation: 'A monitor without a role looks at unpromoted instances only, and one with the interval of another is dropped: when the promoted one fails, nothing takes over.',
     remediation: 'Run `pcs resource update RESOURCE op monitor interval=29s role=Promoted` (Master before Pacemaker 2.1), with an interval that no other monitor has.',
-    evaluate: (estate) => each(estate, (file, resource) => {
+    evaluate: (estate) => eachResource(estate, (file, resource) => {
+      if (file.document.isScript === true || !isPromotable(resource)) return [];
       const monitors = resource.operations.filter(({ name }) => name === 'monitor').map((operation) => ({ operation, interval: lastOption(operation.options, 'interval')?.value.replace(/s$/, ''), role: lastOption(operation.options, 'role')?.value ?? '' }));
-      if (file.document.isScript === true || !isPromotable(resource) || monitors.length === 0) return [];
+      if (monitors.length === 0) return [];
       const promoted = monitors.find(({ role }) => PROMOTED.test(role));
       if (promoted === undefined) return [hit(file, resource, `${resource.id} has no monitor for the promoted role`)];
       return monitors.some((other) => other !== promoted && other.interval === promoted.interval) ? [hit(file, promoted.operation, `two monitors of ${resource.id} have one interval`)] : [];
@@ -86,7 +87,7 @@ const rules: readonly Rule[] = [
     title: 'A file system for one host is cloned',
     explanation: 'The agent refuses to mount it. With force_clones several nodes mount it, which destroys it when they share the disk.',
     remediation: 'Run `pcs resource unclone RESOURCE`, or take GFS2 or OCFS2.',
-    evaluate: (estate) => each(estate, (file, { id, agent, attributes, clone }) => {
+    evaluate: (estate) => eachResource(estate, (file, { id, agent, attributes, clone }) => {
       const kind = lastOption(attributes, 'fstype');
       const value = (key: string): string => lastOption(attributes, key)?.value ?? '';
       // Forced on a disk that is not DRBD, each node may have its own.
@@ -110,7 +111,7 @@ const rules: readonly Rule[] = [
     title: 'DLM in a cluster that stops resources without quorum',
     explanation: 'Without quorum GFS2 and shared volume groups cannot be stopped: the stop times out, and the nodes that are left are fenced too.',
     remediation: 'Run `pcs property set no-quorum-policy=freeze`.',
-    evaluate: (estate) => each(estate, (file, resource) => {
+    evaluate: (estate) => eachResource(estate, (file, resource) => {
       const policy = propertyOf(file, 'no-quorum-policy');
       return resource.agent !== 'ocf:pacemaker:controld' || file.document.properties.length === 0 || (policy?.value ?? 'stop') !== 'stop' ? [] : [hit(file, policy ?? resource, `${resource.id} runs DLM, and no-quorum-policy is stop`)];
     }),
@@ -118,13 +119,6 @@ const rules: readonly Rule[] = [
 ]; // prettier-ignore
 
 export default rules;
-
-function each(
-  estate: Estate,
-  check: (file: AuditFile<'pacemaker'>, resource: PacemakerResource) => readonly Hit[],
-): readonly Hit[] {
-  return estate.view(clusterFiles).flatMap((file) => file.document.resources.flatMap((one) => check(file, one)));
-}
 
 /** The resources from which constraints of each kind lead to the promoted role of DRBD, also by way of other resources. */
 function afterPromotion({ document }: AuditFile<'pacemaker'>) {

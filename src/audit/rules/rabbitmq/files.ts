@@ -3,7 +3,7 @@
 import type { Option } from '../../../formats/document.ts';
 import type { ErlangTerm } from '../../../formats/erlang-terms-read.ts';
 import { isWithinEdits } from '../../../lib/nearest.ts';
-import { lineOf } from '../../estate.ts';
+import { lineOf, textLinesOf } from '../../estate.ts';
 import type { AuditFile, HostFacts } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
@@ -171,7 +171,7 @@ function mixedUp(host: HostFacts): readonly Hit[] {
 }
 
 function firstLine(file: AuditFile, pattern: RegExp, message: string): readonly Hit[] {
-  const index = file.text.split('\n').findIndex((line) => pattern.test(line));
+  const index = file.view(textLinesOf).findIndex((line) => pattern.test(line));
   return index < 0 ? [] : [hit(file, { line: index + 1, column: 1 }, message)];
 }
 

@@ -3,6 +3,7 @@
 import { erlangText, erlangValue } from '../../../formats/erlang-terms-read.ts';
 import { jsonItems, jsonMember, jsonText } from '../../../formats/json-read.ts';
 import type { JsonNode } from '../../../formats/json-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { iniOption } from '../../estate.ts';
 import type { AuditFile, HostFacts } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -33,7 +34,7 @@ const rules: readonly Rule[] = [
     title: 'Two listeners of a broker want one port',
     explanation: 'The second one fails with eaddrinuse, and the broker does not start. A port without an address means all addresses.',
     remediation: 'Keep one listener for each port: 5672 for clients, 15672 for the web page, 25672 between brokers.',
-    evaluate: (estate) => estate.hosts.flatMap(sharedPorts),
+    evaluate: (estate) => flatMapped(estate.hosts, sharedPorts),
   },
   {
     id: 'MQ46', letter: 'H', effect: 'errors', source: 'RabbitMQ rabbit.schema: the units of these settings',
@@ -119,20 +120,23 @@ export default rules;
 function sharedPorts(host: HostFacts): readonly Hit[] {
   const moved = host.of('env').some(({ text }) => /(?:NODE|DIST)_PORT/.test(text)) || settings(host, /^distribution\./).length > 0; // prettier-ignore
   const taken = new Map<string, string>(moved ? [] : [['25672', 'the link between brokers'], ['*:25672', 'the link between brokers']]); // prettier-ignore
-  return settings(
-    host,
-    /^(?:(?:mqtt|stomp|stream)\.)?listeners\.tcp\.|^(?:management|prometheus|web_mqtt|web_stomp)\.(?:tcp|ssl|listener)\.port$/,
-  ).flatMap((each) => {
-    const [, written, port] = /^(?:([\d.]+):)?(\d+)$/.exec(each.value) ?? [];
-    if (port === undefined || port === '0') return [];
-    const bound = each.key.endsWith('.port') ? rabbitSetting(host, each.key.replace(/port$/, 'ip'))?.value : written;
-    const address = bound === undefined || bound === '0.0.0.0' ? '*' : bound;
-    const other = address === '*' ? taken.get(port) : (taken.get(`*:${port}`) ?? taken.get(`${address}:${port}`));
-    taken.set(port, each.key).set(`${address}:${port}`, each.key);
-    // The old and the new name of the listener of the web page are one listener.
-    const isSame = other?.startsWith('management.') === true && each.key.startsWith('management.');
-    return other === undefined || isSame ? [] : [hit(each.file, each, `${other} has port ${port} too`)];
-  });
+  return flatMapped(
+    settings(
+      host,
+      /^(?:(?:mqtt|stomp|stream)\.)?listeners\.tcp\.|^(?:management|prometheus|web_mqtt|web_stomp)\.(?:tcp|ssl|listener)\.port$/,
+    ),
+    (each) => {
+      const { 1: written, 2: port } = /^(?:([\d.]+):)?(\d+)$/.exec(each.value) ?? [];
+      if (port === undefined || port === '0') return [];
+      const bound = each.key.endsWith('.port') ? rabbitSetting(host, each.key.replace(/port$/, 'ip'))?.value : written;
+      const address = bound === undefined || bound === '0.0.0.0' ? '*' : bound;
+      const other = address === '*' ? taken.get(port) : (taken.get(`*:${port}`) ?? taken.get(`${address}:${port}`));
+      taken.set(port, each.key).set(`${address}:${port}`, each.key);
+      // The old and the new name of the listener of the web page are one listener.
+      const isSame = other?.startsWith('management.') === true && each.key.startsWith('management.');
+      return other === undefined || isSame ? [] : [hit(each.file, each, `${other} has port ${port} too`)];
+    },
+  );
 }
 
 function shutOut(host: HostFacts, known: { readonly chosen: boolean; readonly proxied: boolean }): readonly Hit[] {

@@ -1,6 +1,8 @@
 // MQ: what the schemas of RabbitMQ and of its plug-ins check beyond the kind of a value, and what fails only later.
 // Sources: rabbit.schema and those of management, prometheus, mqtt, stomp, stream and ldap; cuttlefish_generator.erl
 import type { Option } from '../../../formats/document.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
+import { firstMatching } from '../../../lib/patterns.ts';
 import type { Estate, HostFacts } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
@@ -42,8 +44,8 @@ const UNUSABLE: readonly Check[] = [
 
 /** A line, the first release that was seen to refuse it, and what to do. */
 const WITHDRAWN = [
-  [/^classic_queue\.default_version 1$/, '4.1', 'write 2'],
-  [/^mqtt\.subscription_ttl /, '3.13', 'write mqtt.max_session_expiry_interval_seconds'],
+  [/^classic_queue\.default_version$/, /^1$/, '4.1', 'write 2'],
+  [/^mqtt\.subscription_ttl$/, /^/, '3.13', 'write mqtt.max_session_expiry_interval_seconds'],
 ] as const;
 /** Passwords that may be written as `encrypted:…`. */
 const TAGGED =
@@ -95,11 +97,11 @@ export function isBeyondLimits({ key, value }: Option): boolean {
 }
 
 function withdrawn(estate: Estate): readonly Hit[] {
-  const all = estate.hosts.flatMap((host) => settings(host, /./));
-  return WITHDRAWN.flatMap(([line, release, advice]) => {
+  return WITHDRAWN.flatMap(([keys, values, release, advice]) => {
     const isOlder = estate.below('rabbitmq', release);
-    return all
-      .filter(({ key, value }) => isOlder !== true && line.test(`${key} ${value}`))
+    return estate.hosts
+      .flatMap((host) => settings(host, keys))
+      .filter(({ value }) => isOlder !== true && values.test(value))
       .map((each) => {
         const message = `RabbitMQ ${release} and later refuse \`${each.key} = ${each.value}\`: ${advice}`;
         return hit(each.file, each, isOlder === false ? message : { message, isUnsure: true });
@@ -129,11 +131,13 @@ function within(keys: RegExp, least: number, most: number): Check {
 }
 
 function failing(checks: readonly Check[]): Rule['evaluate'] {
+  const concerning = firstMatching(checks, ({ keys }) => keys);
   return (estate) =>
     estate.of('rabbitmq').flatMap((file) =>
-      lastLines(file).flatMap((option) => {
+      flatMapped(lastLines(file), (option) => {
         const { key, value } = option;
-        const failed = checks.find(({ keys, fits }) => keys.test(key) && !isBlank(value) && !fits(value));
+        const failed =
+          concerning(key) && checks.find(({ keys, fits }) => keys.test(key) && !isBlank(value) && !fits(value));
         return failed === undefined ? [] : [hit(file, option, `${key} takes ${failed.wanted}, not \`${value}\``)];
       }),
     );

@@ -3,7 +3,9 @@
 import type { Option } from '../../../formats/document.ts';
 import { erlangText, erlangValue } from '../../../formats/erlang-terms-read.ts';
 import { jsonItems, jsonMember, jsonText } from '../../../formats/json-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { nearestAmong } from '../../../lib/nearest.ts';
+import { firstMatching } from '../../../lib/patterns.ts';
 import { lineOf } from '../../estate.ts';
 import type { AuditFile, Estate, HostFacts } from '../../estate.ts';
 import { PLUGIN_SETTINGS } from '../../releases/rabbitmq-plugins.ts';
@@ -53,7 +55,7 @@ const rules: readonly Rule[] = [
     title: 'A value that RabbitMQ reads otherwise than it was meant',
     explanation: 'The broker starts, with another password or limit than the one that seems to stand there: log-ins fail, or all publishers are blocked.',
     remediation: 'Put a value with # into single quotes (before RabbitMQ 3.13 no value can have a #), use no double quotes, and give sizes their unit. An account that exists keeps its password until `rabbitmqctl change_password`.',
-    evaluate: (estate) => estate.of('rabbitmq').flatMap((file) => file.document.options.flatMap((option) => {
+    evaluate: (estate) => estate.of('rabbitmq').flatMap((file) => flatMapped(file.document.options, (option) => {
       const why = misread(file, option) ?? keptQuotes(estate, file, option);
       return why === undefined ? [] : [hit(file, option, why)];
     })),
@@ -84,15 +86,20 @@ const rules: readonly Rule[] = [
 export default rules;
 
 function refusedValues(estate: Estate): readonly Hit[] {
-  const entries = new Map(coreOptions(estate).map(({ option, entry }) => [option, entry]));
+  const entries = new Map(
+    coreOptions(estate)
+      .filter(({ entry }) => entry?.values !== undefined)
+      .map(({ option, entry }) => [option, entry]),
+  );
+  const formOf = firstMatching(FORMS, (row) => row[0]);
   return estate.of('rabbitmq').flatMap((file) =>
-    lastLines(file).flatMap((option) => {
+    flatMapped(lastLines(file), (option) => {
       const { key, value } = option;
-      const own = FORMS.find(([keys]) => keys.test(key));
+      const own = formOf(key);
       const [form, name] =
         own === undefined ? (formByKind(option, entries.get(option)?.values) ?? []) : [own[1], own[2]];
       // `*:5672` and `30 % a remark` only look like stand-ins.
-      if (form === undefined || (isBlank(value) && !/^\*:\d+$|^[\d.]+\s+%+ /.test(value)) || form.test(value))
+      if (form === undefined || form.test(value) || (isBlank(value) && !/^\*:\d+$|^[\d.]+\s+%+ /.test(value)))
         return [];
       const message = `${key} takes ${name ?? ''}, not \`${value}\``;
       const outcome = milderOutcome(estate, option);
@@ -121,10 +128,14 @@ function milderOutcome(estate: Estate, { key, value }: Option): string | undefin
 }
 
 function keptQuotes(estate: Estate, file: AuditFile, { key, line, valueAt }: Option): string | undefined {
-  const isQuoted = /^'.+'/.test(lineOf(file, line).slice(valueAt.column - 1));
+  const isQuoted = file.view(hasQuotes) && /^'.+'/.test(lineOf(file, line).slice(valueAt.column - 1));
   return isQuoted && estate.below('rabbitmq', '3.13') === true
     ? `before RabbitMQ 3.13 the single quotes are part of ${key}`
     : undefined;
+}
+
+function hasQuotes({ text }: AuditFile): boolean {
+  return text.includes("'");
 }
 
 /** Below this many bytes the broker is above its watermark as soon as it runs. */
@@ -146,10 +157,11 @@ function misread(file: AuditFile, { key, value, line, valueAt }: Option): string
 }
 
 function tlsFaults(host: HostFacts): readonly Hit[] {
-  const [secure, plain] = [listeners(host, 'ssl'), listeners(host, 'tcp')];
+  const secure = listeners(host, 'ssl');
   const [first] = secure;
   // A part of a file may have the rest elsewhere.
   if (first === undefined || host.of('erlang').some(({ document }) => document.cut === 'part')) return [];
+  const plain = listeners(host, 'tcp');
   const plainIsSet = plain.length > 0 || [...host.of('rabbitmq'), ...host.of('erlang'), ...host.of('env')].some(({ text }) => /^[^#%\n]*(?:listeners\.tcp|tcp_listeners|NODE_PORT)/m.test(text)); // prettier-ignore
   const taken = plainIsSet ? plain.map(({ value }) => value) : ['5672'];
   const [strict, verify] = [tlsOption(host, 'fail_if_no_peer_cert'), tlsOption(host, 'verify')];
@@ -168,11 +180,12 @@ function tlsFaults(host: HostFacts): readonly Hit[] {
 }
 
 function listeners(host: HostFacts, kind: 'ssl' | 'tcp'): readonly RabbitSetting[] {
+  const keys = kind === 'ssl' ? /^listeners\.ssl\./ : /^listeners\.tcp\./;
   const flat = host
     .of('rabbitmq')
     .flatMap((file) =>
       file.document.options
-        .filter(({ key }) => key.startsWith(`listeners.${kind}.`))
+        .filter(({ key }) => keys.test(key))
         .map(({ value, line, column }) => ({ file, value, line, column })),
     );
   const terms = host.of('erlang').flatMap((file) => {

@@ -1,6 +1,8 @@
 // ST: settings of Ceph, its gateway, exports, Cinder and Glance that are read and do not do what their writer meant.
 // Manuals: configuration references of Ceph, Cinder and Glance; exports(5)
 import type { Option } from '../../../formats/document.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
+import { remembered } from '../../../lib/remembered.ts';
 import type { Estate } from '../../estate.ts';
 import { listOf } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -252,13 +254,14 @@ function inCeph(estate: Estate, wrong: Wrong): readonly Hit[] {
 
 function inServices(estate: Estate, wrong: Wrong): readonly Hit[] {
   return faults(estate, /cinder|glance|nova/, (_, { document }) =>
-    document.sections.filter(({ name }) => !name.startsWith('os_glance_')).flatMap(({ options }) => judged(options, wrong)),
+    judged(flatMapped(document.sections, ({ name, options }) => (name.startsWith('os_glance_') ? [] : options)), wrong),
   ); // prettier-ignore
 }
 
 function judged(options: readonly Option[], wrong: Wrong): readonly (readonly [Option, string])[] {
-  return options.flatMap((option) => {
-    const found = wrong.find(([key, value]) => key.test(option.key) && value.test(option.value));
+  const rowsOf = remembered((key: string) => wrong.filter(([keys]) => keys.test(key)));
+  return flatMapped(options, (option) => {
+    const found = rowsOf(option.key).find(([, value]) => value.test(option.value));
     return found === undefined || isBlank(option.value) ? [] : [[option, `${option.key} ${found[2]}`] as const];
   });
 }

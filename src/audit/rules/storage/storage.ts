@@ -118,7 +118,7 @@ const rules: readonly Rule[] = [
     remediation: 'Write `after-sb-1pri disconnect; after-sb-2pri disconnect;` and use fencing.',
     evaluate: (estate) => each(estate, (resource) => {
       if ((setting(resource, 'fencing')?.words[1]?.text ?? '').startsWith('resource-')) return [];
-      return ['after-sb-0pri', 'after-sb-1pri', 'after-sb-2pri'].flatMap((key) => {
+      return flatMapped(['after-sb-0pri', 'after-sb-1pri', 'after-sb-2pri'], (key) => {
         const policy = setting(resource, key);
         return policy !== undefined && /^discard-(?!zero)|^violently/.test(policy.words[1]?.text ?? '') ? [hit(resource.file, policy, `${resource.name}: ${key} ${policy.words[1]?.text ?? ''}`)] : [];
       });
@@ -171,7 +171,7 @@ function resources(estate: Estate): readonly Resource[] {
 }
 
 function each(estate: Estate, check: (resource: Resource) => readonly Hit[]): readonly Hit[] {
-  return estate.view(resources).flatMap(check);
+  return flatMapped(estate.view(resources), check);
 }
 
 function setting({ settings }: Resource, key: string): BraceStatement | undefined {

@@ -1,6 +1,7 @@
 // Words and settings that the program does not know in this place, or not in the release that is installed. What is
 // only misspelt is told by the TY rules.
 // Sources: the parsers, schemas and manuals of all releases (src/audit/releases)
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { rememberedFor } from '../../../lib/remembered.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
@@ -53,7 +54,7 @@ const rules: readonly Rule[] = [
     explanation: 'The broker refuses its configuration: it does not start after the next restart.',
     remediation: 'Look the setting up in the documentation of this release. Names of the old rabbitmq.config are others.',
     judgesName: true,
-    evaluate: (estate) => coreOptions(estate).flatMap(({ file, option, entry, meant }) => {
+    evaluate: (estate) => flatMapped(coreOptions(estate), ({ file, option, entry, meant }) => {
       const plugin = pluginWithoutDot(option.key);
       const advice = plugin === undefined ? '' : `; settings of this plug-in begin with "${plugin}."`;
       if (entry === undefined) return meant !== undefined ? [] : [hit(file, option, `no release has ${option.key}${advice}`)];

@@ -38,7 +38,7 @@ const rules: readonly Rule[] = [
     title: 'A word where a number or true or false belongs',
     explanation: 'The service refuses the value: it does not start again, or fails when it comes to read it.',
     remediation: 'Write a whole number, or `true` or `false`.',
-    evaluate: (estate) => osloOptions(estate).flatMap(({ file, option, entry }) => {
+    evaluate: (estate) => flatMapped(osloOptions(estate), ({ file, option, entry }) => {
       const { key, value } = option;
       // The value of an option that its section does not have is never read.
       const doubt = entry === undefined ? { isUnsure: true as const } : {};
@@ -64,8 +64,8 @@ const rules: readonly Rule[] = [
     explanation: 'HAProxy refuses the file: after the next restart nothing behind it answers.',
     remediation: 'Write `server NAME ADDRESS:PORT check`, or remove the line.',
     evaluate: (estate) => estate.of('haproxy').flatMap((file) => file.document.sections.flatMap((section) =>
-      linesOf(section, 'server').filter(({ words }) => (words.length < 3 && section.keyword !== 'peers') || (words[2]?.text === 'check' && /^[\w.-]+:\d+$/.test(words[1]?.text ?? ''))).map((line) =>
-        hit(file, line, line.words.length < 3 ? `the server ${line.words[1]?.text ?? ''} has no address` : `${line.words[1]?.text ?? ''} is taken for the name of the server, and \`check\` for its address`)))),
+      linesOf(section, 'server').filter(({ texts }) => (texts.length < 3 && section.keyword !== 'peers') || (texts[2] === 'check' && /^[\w.-]+:\d+$/.test(texts[1] ?? ''))).map((line) =>
+        hit(file, line, line.texts.length < 3 ? `the server ${line.texts[1] ?? ''} has no address` : `${line.texts[1] ?? ''} is taken for the name of the server, and \`check\` for its address`)))),
   },
   {
     id: 'DB34', letter: 'C', effect: 'outage', source: 'Galera manual: socket.ssl_cert, socket.ssl_key, socket.ssl_ca; asio_tcp.cpp',

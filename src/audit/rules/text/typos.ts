@@ -120,21 +120,25 @@ function addressWords(file: AuditFile): readonly Word[] {
         return words.slice(1).filter(({ text }) => text !== 'ipv4');
       });
     case 'mycnf':
-      return (file as AuditFile<'mycnf'>).document.sections
-        .flatMap(({ options }) => options)
-        .filter(({ key }) => /^(?:wsrep_(?:node|cluster)_address|bind_address)$/.test(mariadbName(key)))
-        .flatMap(({ value, valueAt }) => membersIn(value).map((text) => ({ text, ...valueAt })));
+      return flatMapped(
+        flatMapped((file as AuditFile<'mycnf'>).document.sections, ({ options }) => options).filter(({ key }) =>
+          /^(?:wsrep_(?:node|cluster)_address|bind_address)$/.test(mariadbName(key)),
+        ),
+        ({ value, valueAt }) => membersIn(value).map((text) => wordAt(text, valueAt)),
+      );
     case 'pacemaker':
-      return (file as AuditFile<'pacemaker'>).document.resources
-        .flatMap(({ attributes }) => attributes)
-        .filter(({ key }) => /^(?:ip|ipaddr|host_list)$/.test(key))
-        .flatMap(({ value, valueAt }) => value.split(' ').map((text) => ({ text, ...valueAt })));
+      return flatMapped(
+        flatMapped((file as AuditFile<'pacemaker'>).document.resources, ({ attributes }) => attributes).filter(
+          ({ key }) => /^(?:ip|ipaddr|host_list)$/.test(key),
+        ),
+        ({ value, valueAt }) => value.split(' ').map((text) => wordAt(text, valueAt)),
+      );
     case 'memcached':
       return (file as AuditFile<'memcached'>).document.options
         .filter(({ key }) => /^-*(?:l|listen)$/.test(key))
-        .flatMap(({ value, valueAt }) => membersIn(value).map((text) => ({ text, ...valueAt })));
+        .flatMap(({ value, valueAt }) => membersIn(value).map((text) => wordAt(text, valueAt)));
     default:
-      return file.view(valueLines).flatMap(addressesIn);
+      return /\d\.+\d/.test(file.text) ? flatMapped(file.view(valueLines), addressesIn) : [];
   }
 }
 
@@ -151,7 +155,11 @@ function membersIn(value: string): readonly string[] {
 }
 
 function wordOf({ words, wordsAt }: PlacedNode, index: number): Word {
-  return { text: words[index] ?? '', ...(wordsAt[index] ?? { line: 1, column: 1 }) };
+  return wordAt(words[index] ?? '', wordsAt[index] ?? { line: 1, column: 1 });
+}
+
+function wordAt(text: string, { line, column }: Place): Word {
+  return { text, line, column };
 }
 
 /** Digits and dots that were meant as an IPv4 address: too few or too many dots, a number above 255. */
@@ -194,9 +202,9 @@ function optionGroups(file: AuditFile): readonly (readonly Option[])[] {
 }
 
 function repeated(file: AuditFile, groups: readonly (readonly Option[])[]): readonly Hit[] {
-  return groups.flatMap((options) => {
+  return flatMapped(groups, (options) => {
     const first = new Map<string, Option>();
-    return options.flatMap((option) => {
+    return flatMapped(options, (option) => {
       const key = file.kind === 'mycnf' ? mariadbName(option.key) : option.key;
       const known = first.get(key);
       // Loose prefixes and plug-ins may come several times by design.
@@ -247,8 +255,9 @@ function repeatedWords(file: AuditFile, { block = [] }: PlacedNode): readonly Hi
 function haproxyAddresses({ document }: AuditFile<'haproxy'>): readonly Word[] {
   const found: Word[] = [];
   for (const { lines } of document.sections) {
-    for (const { keyword, words } of lines) {
-      const word = keyword === 'server' ? words[2] : keyword === 'bind' ? words[1] : undefined;
+    for (const line of lines) {
+      const at = line.keyword === 'server' ? 2 : line.keyword === 'bind' ? 1 : 0;
+      const word = at > 0 && isNearlyAddress(line.texts[at] ?? '') ? line.words[at] : undefined;
       if (word !== undefined) found.push(word);
     }
   }

@@ -1,6 +1,7 @@
 // TY: values that cannot be what their key needs, in whichever file they stand: URLs, and words with a blank in their quotes.
 // Sources: RFC 3986; XML 1.0 section 3.3.3
 import type { XmlElement } from '../../../formats/xml-read.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { AuditFile } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
@@ -86,7 +87,7 @@ const rules: readonly Rule[] = [
 export default rules;
 
 function malformedUrls(file: AuditFile): readonly Hit[] {
-  return file.view(valueLines).flatMap((each) => {
+  return flatMapped(file.view(valueLines), (each) => {
     const { key, value } = each;
     if (!/[/\\]/.test(value)) return [];
     const isTooHigh = [...value.matchAll(PORTS)].some(([, port]) => Number(port) > MOST_PORT);

@@ -6,6 +6,7 @@ import { optionIn, sectionsAt } from '../../../formats/corosync-conf-read.ts';
 import type { Place } from '../../../formats/document.ts';
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import { mariadbName } from '../../../formats/overrides.ts';
+import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { slipsOf } from '../../../lib/nearest.ts';
 import type { AuditFile, Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -59,7 +60,7 @@ const rules: readonly Rule[] = [
     title: 'A misspelt option',
     explanation: 'OpenStack services pass over an option they do not know, and keep their default; MariaDB, Galera and RabbitMQ do not start.',
     remediation: 'Write the option as the manual has it.',
-    evaluate: (estate) => options(estate).flatMap(({ file, place, key, meant }) => (meant === undefined ? [] : [hit(file, place, { message: `\`${key}\` is no option`, write: meant })])),
+    evaluate: (estate) => flatMapped(options(estate), ({ file, place, key, meant }) => (meant === undefined ? [] : [hit(file, place, { message: `\`${key}\` is no option`, write: meant })])),
   },
 ]; // prettier-ignore
 
@@ -84,7 +85,7 @@ function vrrpValues(estate: Estate): readonly Value[] {
       { at: setting(node, 'state'), known: ['MASTER', 'BACKUP'] },
       { at: setting(setting(node, 'authentication'), 'auth_type'), known: ['PASS', 'AH'] },
     ];
-    return found.flatMap(({ at, known }) =>
+    return flatMapped(found, ({ at, known }) =>
       at === undefined ? [] : [{ file, place: at, key: at.words[0] ?? '', text: at.words[1] ?? '', known }],
     );
   });
@@ -135,7 +136,7 @@ function databaseValues(estate: Estate): readonly Value[] {
 
 /** Options that the program itself declares with the values that they take. */
 function listedValues(estate: Estate): readonly Value[] {
-  return [...osloOptions(estate), ...coreOptions(estate)].flatMap(({ file, option, entry }) => {
+  return flatMapped([...osloOptions(estate), ...coreOptions(estate)], ({ file, option, entry }) => {
     const known = entry?.values?.split('|') ?? [];
     const isOpen = known.length < 2 || isBlank(option.value);
     return isOpen ? [] : [{ file, place: option, key: option.key, text: option.value, known }];
@@ -153,9 +154,9 @@ interface Named {
 function options(estate: Estate): readonly Named[] {
   const find = { galera: slipsOf(GALERA), corosync: slipsOf(COROSYNC) }; // prettier-ignore
   return [
-    ...databaseOptions(estate).flatMap(({ file, option, meant, misspelt }) => (misspelt && meant !== undefined ? [{ file, place: option, key: mariadbName(option.key), meant }] : [])),
+    ...flatMapped(databaseOptions(estate), ({ file, option, meant, misspelt }) => (misspelt && meant !== undefined ? [{ file, place: option, key: mariadbName(option.key), meant }] : [])),
     ...estate.hosts.filter(isMember).flatMap((host) => provider(host).map((option) => ({ file: option.file, place: option, key: option.key, meant: find.galera(option.key) }))),
     ...estate.of('corosync').flatMap((file) => ['totem', 'quorum', 'nodelist.node', 'totem.interface'].flatMap((path) => sectionsAt(file.document.nodes, path)).flatMap(({ nodes }) => nodes).flatMap((node) => (node.kind === 'option' ? [{ file, place: node, key: node.key, meant: find.corosync(node.key) }] : []))),
-    ...[...osloOptions(estate), ...coreOptions(estate)].flatMap(({ file, option, meant }) => (meant === undefined ? [] : [{ file, place: option, key: option.key, meant }])),
+    ...flatMapped([...osloOptions(estate), ...coreOptions(estate)], ({ file, option, meant }) => (meant === undefined ? [] : [{ file, place: option, key: option.key, meant }])),
   ]; // prettier-ignore
 }

@@ -1,9 +1,9 @@
 // Recall and precision of the audit over sites with injected faults. Causes are told by experiment, not by rule ids:
 // a finding is due to a fault when it goes with that fault alone being taken back, or comes with it alone.
 import { Estate } from '../../estate.ts';
+import type { AuditFinding } from '../../finding.ts';
 import type { Rule } from '../../rule.ts';
 import { audit } from '../../run.ts';
-import type { AuditFinding } from '../../run.ts';
 import { seeded } from './random.ts';
 import { OPTIONS, filesOf, hostsWith, optionsOf, siteOf } from './site.ts';
 import type { Change, Site } from './site.ts';
