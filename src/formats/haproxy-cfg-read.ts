@@ -21,7 +21,7 @@ export interface HaproxyLine extends Place {
   readonly words: readonly HaproxyPlacedWord[];
   /** The same without their places. */
   readonly texts: readonly string[];
-  /** The number of the first line that is written just so. */
+  /** The same for all lines of a file that are written alike. */
   readonly original: number;
   readonly modifier?: 'no' | 'default' | undefined;
   /** The first word after the modifier: `timeout`, `server`, `.if`. */
@@ -68,6 +68,7 @@ const PROXIES: ReadonlySet<string> = new Set(['frontend', 'backend', 'listen']);
 const NEGATABLE: ReadonlySet<string> = new Set(
   'option log busy-polling set-dumpable strict-limits insecure-fork-wanted numa-cpu-mapping'.split(' '),
 );
+const SMALL_A = 97;
 const MOST_WORDS = 64;
 const DEEPEST_CONDITION = 15;
 
@@ -207,10 +208,15 @@ function readLine(state: State, written: TextLine): void {
   else addLine(state, line);
 }
 
+/** By its ends: names, addresses and numbers, of which a file has thousands, mostly have no letters there. */
+function isLikeKeyword(word: string): boolean {
+  return word.charCodeAt(0) >= SMALL_A && word.charCodeAt(word.length - 1) >= SMALL_A;
+}
+
 /** None of a line that HAProxy cannot split. */
 function textsOf({ problems, keywords }: State, line: TextLine): readonly string[] {
   const plain = plainWords(line.text);
-  if (plain !== undefined) return plain.map((word, index) => (index === 0 ? (keywords[word] ??= word) : word));
+  if (plain !== undefined) return plain.map((word) => (isLikeKeyword(word) ? (keywords[word] ??= word) : word));
   const { words, problem } = splitHaproxyLine(line.text);
   if (problem === undefined) return words.map(({ text }) => text);
   problems.add(placeIn(line, problem.offset), problem.message);

@@ -42,7 +42,7 @@ export function serverProxies(estate: Estate, ...words: readonly string[]): read
 }
 
 /**
- * Sections of these kinds. With words: only those in which one of them stands, or in whose defaults. A rule that names
+ * Sections of these kinds. With keywords: only those in which one of them stands, or in whose defaults. A rule that names
  * what it is about costs nothing for the thousands of sections that do not have it.
  */
 export function proxies(estate: Estate, keywords: readonly string[], ...words: readonly string[]): readonly Proxy[] {
@@ -54,6 +54,18 @@ export function proxies(estate: Estate, keywords: readonly string[], ...words: r
   if (words.length === 0) return found;
   const marks = holders(estate, words);
   return marks === undefined ? [] : found.filter(({ number }) => marks[number] !== 0);
+}
+
+/** Sections with a server on one of these ports. */
+export function proxiesOnPorts(estate: Estate, ports: readonly number[]): readonly Proxy[] {
+  if (!ports.some((port) => estate.view(serverPorts).has(port))) return [];
+  return serverProxies(estate).filter(({ servers }) => servers.some(({ port = 0 }) => ports.includes(port)));
+}
+
+function serverPorts(estate: Estate): ReadonlySet<number | undefined> {
+  const ports = new Set<number | undefined>();
+  for (const { servers } of serverProxies(estate)) for (const { port } of servers) ports.add(port);
+  return ports;
 }
 
 /** Sections of any kind in whose own lines one of the words stands. */
@@ -89,8 +101,14 @@ function sectionsByWord(estate: Estate): ReadonlyMap<string, readonly number[]> 
     else if (known.at(-1) !== number) known.push(number);
   };
   for (const { section, number } of estate.view(allProxies))
-    for (const { texts } of section.lines) for (const text of texts) add(text, number);
+    for (const { texts } of section.lines) for (const text of texts) if (!isValue(text)) add(text, number);
   return index;
+}
+
+/** It begins with a slash, a digit or a colon. Most different words of a file do, and no keyword. */
+function isValue(word: string): boolean {
+  const code = word.charCodeAt(0);
+  return code >= 47 && code <= 58;
 }
 
 function heirsOfDefaults(estate: Estate): readonly (readonly [base: number, heirs: readonly number[]])[] {

@@ -7,8 +7,8 @@ import { OF_BIND, OF_SERVER } from '../../releases/haproxy-arguments.ts';
 import type { Parameters } from '../../releases/haproxy-arguments.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
-import { wordFaults } from '../../views/haproxy-statements.ts';
-import type { Fault, Wording } from '../../views/haproxy-statements.ts';
+import { faults, wordFaults, worded } from '../../views/haproxy-statements.ts';
+import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 import { effective, has, parameter, serverProxies, serversOf } from '../../views/proxies.ts';
 import type { Server } from '../../views/proxies.ts';
 import { holdsSecret } from '../../views/secrets.ts';
@@ -95,14 +95,14 @@ const rules: readonly Rule[] = [
     title: 'A word that a server or bind line does not take',
     explanation: REFUSED,
     remediation: 'Write `server NAME ADDRESS:PORT check inter 2s` and `bind ADDRESS:PORT ssl crt FILE`: a space before each value, none before a port or unit.',
-    evaluate: (estate) => parameterFaults(estate, 'stranger'),
+    evaluate: (estate) => faults(estate.view(withWrongParameters), (statement) => parametersOf(statement).stranger),
   },
   {
     id: 'HA60', letter: 'C', effect: 'outage', source: `${MANUAL}: time format, and each keyword`,
     title: 'A value that HAProxy does not read as it is meant',
     explanation: 'HAProxy refuses the file, or takes a part of the value only: after the next restart nothing answers, or not as it is written.',
     remediation: 'Write the value in the form that is named; `haproxy -c -f FILE` tests the file.',
-    evaluate: (estate) => [...parameterFaults(estate, 'value'), ...wordFaults(estate, LINES, lineFault)].map(weighed),
+    evaluate: (estate) => [...faults(estate.view(withWrongParameters), (statement) => parametersOf(statement).value), ...wordFaults(estate, LINES, lineFault)].map(weighed),
   },
   {
     id: 'HA61', letter: 'C', effect: 'outage', source: 'HAProxy tools.c: "invalid port", "invalid address"; check.c: "has neither service port nor check port"',
@@ -126,11 +126,12 @@ const rules: readonly Rule[] = [
 export default rules;
 
 /** The admin socket takes the words of a bind line. */
-function parameterFaults(estate: Estate, kind: 'stranger' | 'value'): readonly Hit[] {
-  return wordFaults(estate, [...WITH_PARAMETERS, 'stats'], (wording) => {
+function withWrongParameters(estate: Estate): readonly Statement[] {
+  return worded(estate, [...WITH_PARAMETERS, 'stats'], (wording) => {
     const { words, section } = wording;
-    const hasSome = words[0] !== 'stats' || (words[1] === 'socket' && section.keyword === 'global');
-    return hasSome ? parametersOf(wording)[kind] : undefined;
+    if (words[0] === 'stats' && (words[1] !== 'socket' || section.keyword !== 'global')) return false;
+    const { stranger, value } = parametersOf(wording);
+    return (stranger ?? value) !== undefined;
   });
 }
 
@@ -149,12 +150,12 @@ function parametersOf({ words }: Wording): { readonly stranger?: Fault; readonly
   if (keyword === 'server' && (known.flags.has(words[2] ?? '') || known.valued.has(words[2] ?? ''))) return {};
   for (let index = start; index < words.length; index++) {
     const word = words[index] ?? '';
-    const name = word.includes('(') ? word.slice(0, word.indexOf('(')) : word;
+    const name = !known.valued.has(word) && word.includes('(') ? word.slice(0, word.indexOf('(')) : word;
     if (known.flags.has(name)) continue;
     // Named templates of servers, after 3.4.
     if (keyword !== 'bind' && (name === 'from' || name === 'name')) return {};
     // A remark of whoever pasted the line, or the rest of a hidden address.
-    if (/^(?:<[-=]|←|\()|^\w+\]/.test(words[index] ?? '')) return {};
+    if (!known.valued.has(name) && /^(?:<[-=]|←|\()|^\w+\]/.test(words[index] ?? '')) return {};
     if (!known.valued.has(name)) return { stranger: [index, strangerText(name, known, keyword)] };
     const value = words[++index];
     // HA27 tells of a missing certificate; a TLV may be empty.
@@ -241,7 +242,7 @@ function versionFault(words: readonly string[]): Fault | undefined {
 function addressFault({ words }: Wording): Fault | undefined {
   const index = words[0] === 'bind' ? 1 : 2;
   const text = words[index] ?? '';
-  if (!/\/|:\d{5}/.test(text)) return undefined;
+  if (!/\/|:(?:[6-9]|\d\d)\d{4}/.test(text)) return undefined;
   if (/^[a-z]+:\/\//.test(text)) return [index, `${text} is a URL`];
   if (/^[\d.]+\/\d+(?::|$)/.test(text)) return [index, `${text} has a prefix length`];
   if (/^[\w.-]+:\d+\//.test(text)) return [index, `${text} has a path`];

@@ -161,7 +161,7 @@ function looseTable({ file, section }: Proxy, alone: boolean): readonly Hit[] {
 }
 
 function misread({ words }: Wording): Fault | undefined {
-  const [keyword = '', second = '', third = ''] = words;
+  const { 0: keyword = '', 1: second = '', 2: third = '' } = words;
   if (keyword === 'retries') return /^\d+[a-z]+$/.test(second) ? [1, 'retries is a count, no time'] : undefined;
   if (keyword === 'uid' || keyword === 'gid')
     return /^[a-z]/.test(second) ? [1, `${keyword} takes a number; for a name write \`${keyword === 'uid' ? 'user' : 'group'}\``] : undefined; // prettier-ignore

@@ -180,7 +180,7 @@ function trackFault({ section, line, words: [, action = ''] }: Statement): Fault
 }
 
 function serverFault({ section, words }: Statement): Fault | undefined {
-  const [keyword, name = '', target = ''] = words;
+  const { 0: keyword, 1: name = '', 2: target = '' } = words;
   if (keyword === 'server') {
     if (/:\d+-\d+$/.test(target)) return [2, 'a server takes no range of ports'];
     return words.includes('track', 3) && words.includes('check', 3) ? [0, `${name} has both track and check`] : undefined; // prettier-ignore

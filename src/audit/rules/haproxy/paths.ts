@@ -26,6 +26,7 @@ import {
   modeOf,
   parameter,
   proxies,
+  proxiesOnPorts,
   serverProxies,
   serversOf,
 } from '../../views/proxies.ts';
@@ -81,7 +82,7 @@ const rules: readonly Rule[] = [
     title: 'TLS on one side of a connection only',
     explanation: 'One side sends what the other cannot read: clients get 400, 502 or "wrong version number".',
     remediation: 'To end TLS write `bind ... ssl crt FILE`, and `ssl verify required ca-file CA` on servers that speak it. To pass it through write `mode tcp` and `ssl` nowhere.',
-    evaluate: (estate) => [...proxies(estate, ['frontend', 'listen']).flatMap(plainListeners), ...serverProxies(estate).filter((proxy) => proxy.servers.some(({ port }) => port === HTTP || port === HTTPS) && isKnown(proxy)).flatMap((proxy) => firstFault(proxy, (server) => tlsFault(estate, server)))],
+    evaluate: (estate) => [...proxies(estate, ['frontend', 'listen']).flatMap(plainListeners), ...proxiesOnPorts(estate, [HTTP, HTTPS]).filter(isKnown).flatMap((proxy) => firstFault(proxy, (server) => tlsFault(estate, server)))],
   },
   {
     id: 'HA73', letter: 'M', effect: 'errors', source: `${MANUAL}: cookie, of the proxy and of the server`,

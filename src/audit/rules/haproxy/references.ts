@@ -15,6 +15,7 @@ import {
   isOn,
   parameter,
   proxies,
+  proxiesOnPorts,
   sectionsWith,
   serverProxies,
   serversOf,
@@ -125,7 +126,7 @@ const rules: readonly Rule[] = [
     title: 'The check expects 200 where an API of OpenStack says 300',
     explanation: 'The list of versions at / comes with status 300: all servers count as down, and users get 503.',
     remediation: 'Write `option httpchk GET /healthcheck`, or `http-check expect rstatus ^[23]00`.',
-    evaluate: (estate) => serverProxies(estate, 'httpchk').filter((proxy) => isOn(proxy, 'httpchk') && serversOf(proxy).some(({ port }) => MANY_VERSIONS.includes(port ?? 0))).flatMap((proxy) => {
+    evaluate: (estate) => proxiesOnPorts(estate, MANY_VERSIONS).filter((proxy) => isOn(proxy, 'httpchk')).flatMap((proxy) => {
       const asked = effective(proxy, 'option', 'httpchk').at(-1)?.words.slice(2).find(({ text }) => text.startsWith('/'))?.text;
       const sent = effective(proxy, 'http-check', 'send').length > 0;
       const expected = effective(proxy, 'http-check', 'expect').at(-1);

@@ -6,7 +6,7 @@ import type { Estate } from '../../estate.ts';
 import { iniOption } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Rule } from '../../rule.ts';
-import { effective, sectionsWith, serverProxies, timeout } from '../../views/proxies.ts';
+import { effective, proxiesOnPorts, sectionsWith, serverProxies, timeout } from '../../views/proxies.ts';
 import type { Proxy } from '../../views/proxies.ts';
 
 /** noVNC, SPICE and the serial console. */
@@ -90,8 +90,7 @@ interface Short {
 /** Proxies for servers on these ports that wait for less; one for each line, which many may inherit. */
 function shorter(estate: Estate, ports: readonly number[], least: number): readonly Short[] {
   const seen = new Set<HaproxyLine>();
-  const serving = serverProxies(estate).filter(({ servers }) => servers.some(({ port = 0 }) => ports.includes(port))); // prettier-ignore
-  return serving.flatMap((proxy) => {
+  return proxiesOnPorts(estate, ports).flatMap((proxy) => {
     const line = effective(proxy, 'timeout', 'server').at(-1);
     if (line === undefined || seen.has(line)) return [];
     seen.add(line);

@@ -5,7 +5,7 @@ import type { Hit, Rule } from '../../rule.ts';
 import { faults, statements, texts, wordFaults } from '../../views/haproxy-statements.ts';
 import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
-import { entrances, has, modeOf, parameter, serverProxies } from '../../views/proxies.ts';
+import { entrances, has, modeOf, parameter, proxiesOnPorts, serverProxies } from '../../views/proxies.ts';
 import type { Proxy, Server } from '../../views/proxies.ts';
 
 const MANUAL = 'HAProxy configuration manual';
@@ -49,7 +49,7 @@ const rules: readonly Rule[] = [
     title: 'HAProxy speaks TLS to or for a database',
     explanation: 'Database and clients do not begin with TLS: connections hang, or end with "Lost connection … reading initial communication packet".',
     remediation: 'Take `ssl` from the bind and server lines: client and database agree on TLS through the proxy.',
-    evaluate: (estate) => serverProxies(estate).flatMap((proxy) => firstFault(proxy, (server) => {
+    evaluate: (estate) => proxiesOnPorts(estate, Object.keys(OWN_TLS).map(Number)).flatMap((proxy) => firstFault(proxy, (server) => {
       const name = OWN_TLS[server.port ?? 0];
       if (name === undefined) return undefined;
       if (has(server, 'ssl') && !has(server, 'no-ssl')) return `has \`ssl\`, and ${name} begins in clear`;
