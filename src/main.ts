@@ -32,6 +32,7 @@ const world: World = {
   files: realFiles(),
   program: [process.execPath, fileURLToPath(import.meta.url)],
   attach,
+  expectBurst,
   version: readVersion,
   ...handleSignals(),
 };
@@ -152,6 +153,19 @@ async function attach(argv: readonly string[]): Promise<number> {
     );
     child.once('close', (code, signal) => resolve(code ?? (signal === 'SIGKILL' ? KILLED : INTERRUPTED)));
   });
+}
+
+/**
+ * The V8 of Node 20 has no quick optimiser: where each of many functions is hot once, it is done with one too late.
+ * Simpler code and a heap that grows sooner save a tenth of the time. Other releases have other flags, and stay as they are.
+ */
+async function expectBurst(): Promise<void> {
+  if (!process.versions.v8.startsWith('11.3.')) return;
+  const { setFlagsFromString } = await import('node:v8');
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=60');
+  setFlagsFromString('--no-turbo-loop-peeling');
+  setFlagsFromString('--semi-space-growth-factor=16');
+  setFlagsFromString('--heap-growing-percent=300');
 }
 
 /** package.json is beside src/ and dist/ alike. */

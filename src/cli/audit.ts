@@ -15,6 +15,9 @@ import { prepareRun } from './run-input.ts';
 const FORMATS = ['text', 'json', 'sarif', 'junit', 'html'] as const;
 type Format = (typeof FORMATS)[number];
 
+/** Characters. Over a shorter file few rules run long enough to be optimised. */
+const LONG_FILE = 200_000;
+
 interface AuditFlags {
   readonly format?: Format;
   readonly output?: string;
@@ -82,6 +85,7 @@ async function auditPaths(call: Call<AuditFlags>, ...paths: readonly string[]): 
   if ('status' in input) return input.status;
   const { tree, inherent } = input;
   const assumed = { ...input.assumed, ...Object.fromEntries((flags.assume ?? []).map(assumption)) };
+  if (tree.files.some((file) => file.text.length > LONG_FILE)) await world.expectBurst?.();
   const estate = new Estate({ files: tree.files, links: tree.links, assumed });
   const baseline = flags.baseline === undefined ? undefined : await readBaseline(call, flags.baseline);
   const report = audit(estate, rules, { ...(baseline === undefined ? {} : { baseline }), inherent });

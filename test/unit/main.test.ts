@@ -200,3 +200,23 @@ it('--output writes into a pipe and through a link, and leaves both what they ar
     test -p pipe && test -L link && grep -l DB12 piped report`);
   expect(out).toBe('piped\nreport\n');
 });
+
+describe('long inputs', () => {
+  it('audit finds the fault of every section, and V8 takes its flags without a word', async () => {
+    const sections = Array.from(
+      { length: 6000 },
+      (_, at) => `listen s${at}\n bind :${1000 + at}\n server a 10.0.0.1:80 chek\n`,
+    );
+    writeFileSync(join(root, 'haproxy.cfg'), sections.join(''));
+    const { out, err } = await run('$H audit haproxy.cfg --verbose');
+    expect(out.match(/haproxy\.cfg:\d+:23: `chek`/g)).toHaveLength(6000);
+    expect(err).toBe('');
+  });
+
+  it('doctor counts the lines of a log that is read in large pieces', async () => {
+    const quiet = '2026-11-21 10:00:00.000 7 INFO nova.compute.manager [-] Grüße\n'.repeat(150_000);
+    const error = '2026-11-21 10:00:01.000 7 ERROR nova.scheduler.manager [-] NoValidHost: No valid host was found.\n';
+    writeFileSync(join(root, 'nova.log'), quiet + error);
+    expect((await run('$H doctor nova.log')).out).toContain('nova.log:150001');
+  });
+});
