@@ -102,7 +102,6 @@ function missingHead(text: string): string | undefined {
 function raisedSection(section: HaproxyReadSection): HaproxyReadSection {
   return {
     ...raised(section),
-    ...(section.nameAt === undefined ? {} : { nameAt: raised(section.nameAt) }),
     arguments: section.arguments.map(raised),
     lines: section.lines.map((line) => ({ ...raised(line), words: line.words.map(raised) })),
   };

@@ -22,6 +22,12 @@ describe('HintFinder', () => {
     expect(found(texts, block)).toEqual(linesWith(texts, block));
   });
 
+  it('begins each block anew, also one that is longer than all before', () => {
+    const finder = new HintFinder(['abc']);
+    const blocks = ['xab', 'cx', `${'x'.repeat(3_000_000)}abc`, 'abc', 'ab'];
+    expect(blocks.map((block) => [...finder.lines(block)])).toEqual([[], [], [3_000_002], [2], []]);
+  });
+
   it('agrees with a plain search', () => {
     const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c', ' '), minLength: 1, maxLength: 5 });
     const block = fc.string({ unit: fc.constantFrom('a', 'b', 'c', ' ', '\n', 'ß'), maxLength: 60 });

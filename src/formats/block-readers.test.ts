@@ -64,7 +64,7 @@ describe('parseHaproxyCfg', () => {
       ['frontend', 'api'],
       ['backend', 'keystone'],
     ]);
-    expect(section('api')).toMatchObject({ line: 7, column: 1, nameAt: { line: 7, column: 10 } });
+    expect(section('api')).toMatchObject({ line: 7, column: 1 });
     expect(section('api')?.lines[0]?.words.at(-1)).toEqual({
       text: '/etc/a b.pem',
       line: 8,

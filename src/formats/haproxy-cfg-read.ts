@@ -7,6 +7,7 @@ import { grouped } from '../lib/grouped.ts';
 import type { Parsed, Place } from './document.ts';
 import type { HaproxySection } from './haproxy-cfg-write.ts';
 import { plainWords, splitHaproxyLine } from './haproxy-words.ts';
+import { keptWords } from './kept-words.ts';
 import { Problems, placeIn, textLines } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
@@ -33,7 +34,6 @@ export interface HaproxyReadSection extends Place {
   /** '' for lines before the first section, which only .if and its like may be. */
   readonly keyword: string;
   readonly name?: string | undefined;
-  readonly nameAt?: Place | undefined;
   /** Words after the name: `from base`. */
   readonly arguments: readonly HaproxyPlacedWord[];
   readonly lines: readonly HaproxyLine[];
@@ -50,8 +50,7 @@ export interface HaproxyDocument {
 interface State {
   readonly problems: Problems;
   readonly sections: (HaproxyReadSection & { readonly lines: HaproxyLine[]; readonly keywords: string[] })[];
-  /** Each keyword is kept once. Rules compare them a million times, and V8 compares what was a key of an object by address. */
-  readonly keywords: Record<string, string>;
+  readonly kept: (word: string) => string;
   /** By what is written: sections repeat many of their lines. */
   readonly originals: Map<string, Line>;
   /** Places of the .if that are open, and whether their .else was seen. */
@@ -77,7 +76,7 @@ export function parseHaproxyCfg(text: string, file: string): Parsed<HaproxyDocum
   const state: State = {
     problems,
     sections: [],
-    keywords: Object.create(null) as State['keywords'],
+    kept: keptWords(),
     originals: new Map(),
     conditions: [],
   };
@@ -214,25 +213,25 @@ function isLikeKeyword(word: string): boolean {
 }
 
 /** None of a line that HAProxy cannot split. */
-function textsOf({ problems, keywords }: State, line: TextLine): readonly string[] {
+function textsOf({ problems, kept }: State, line: TextLine): readonly string[] {
   const plain = plainWords(line.text);
-  if (plain !== undefined) return plain.map((word) => (isLikeKeyword(word) ? (keywords[word] ??= word) : word));
+  if (plain !== undefined) return plain.map((word) => (isLikeKeyword(word) ? kept(word) : word));
   const { words, problem } = splitHaproxyLine(line.text);
   if (problem === undefined) return words.map(({ text }) => text);
   problems.add(placeIn(line, problem.offset), problem.message);
   return [];
 }
 
-function beginSection(state: State, { line, column, keyword, texts, words }: HaproxyLine): void {
+function beginSection(state: State, head: HaproxyLine): void {
+  const { line, column, keyword, texts } = head;
   // `defaults from base` has no name.
-  const name = keyword === 'defaults' && texts[1] === 'from' && texts.length === 3 ? undefined : words[1];
+  const name = keyword === 'defaults' && texts[1] === 'from' && texts.length === 3 ? undefined : texts[1];
   state.sections.push({
     line,
     column,
     keyword,
-    name: name && texts[1],
-    nameAt: name && { line, column: name.column },
-    arguments: words.slice(name === undefined ? 1 : 2),
+    name,
+    arguments: texts.length > 2 ? head.words.slice(name === undefined ? 1 : 2) : [],
     lines: [],
     keywords: [],
     conditional: state.conditions.length > 0,

@@ -8,6 +8,7 @@ import type { KeepalivedNode } from './keepalived-conf-write.ts';
 import { substitute } from './keepalived-substitute.ts';
 import { splitKeepalivedLine } from './keepalived-words.ts';
 import type { KeepalivedToken, KeepalivedTokens } from './keepalived-words.ts';
+import { keptWords } from './kept-words.ts';
 import { Problems, placeIn, textLines, trimmedPart } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
@@ -37,8 +38,7 @@ interface State {
   readonly definitions: KeepalivedDefinition[];
   /** The same by name: the last one counts. */
   readonly values: Map<string, string>;
-  /** Each is kept once: V8 compares what was a key of an object by its address. */
-  readonly keywords: Record<string, string>;
+  readonly kept: (word: string) => string;
   /** Blocks repeat many of their lines. */
   readonly split: (line: string) => KeepalivedTokens;
   readonly top: PlacedNode[];
@@ -65,7 +65,7 @@ export function parseKeepalivedConf(text: string, file: string): Parsed<Keepaliv
     problems,
     definitions: [],
     values: new Map(),
-    keywords: Object.create(null) as State['keywords'],
+    kept: keptWords(),
     split: remembered((line: string) => splitKeepalivedLine(line, { keepsNames: true })),
     top: [],
     open: [],
@@ -143,7 +143,7 @@ function readTokens(
     const { line: number, column } = line.placeOf(first.offset);
     const wordsAt = words.map(({ offset }) => line.placeOf(offset));
     // Each field by its name: objects made by a spread are slow to read, and a hundred rules read them.
-    const keyword = (state.keywords[first.text] ??= first.text);
+    const keyword = state.kept(first.text);
     const plain = {
       keyword,
       words: words.map(({ text }, index) => (index === 0 ? keyword : text)),

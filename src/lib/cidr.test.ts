@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import ipaddr from 'ipaddr.js';
 import { describe, expect, it } from 'vitest';
 
 import {
@@ -150,4 +151,12 @@ describe('networks', () => {
     const sorted = ['fd00::1', '10.0.0.10', '10.0.0.9'].map(address).toSorted(compareAddresses);
     expect(sorted.map(formatAddress)).toEqual(['10.0.0.9', '10.0.0.10', 'fd00::1']);
   });
+});
+
+it('reads four decimal parts as ipaddr.js does', () => {
+  const parts = ['', '0', '00', '01', '9', '99', '199', '249', '255', '256', '260', '1000', '0x1', ' 1', '1\n', '1.1'];
+  const texts = parts.flatMap((a) => parts.flatMap((b) => [`${a}.2.3.${b}`, `1.${a}.${b}`, `1.2.3.${a}.${b}`]));
+  const read = texts.filter((text) => parseAddress(text) !== undefined);
+  expect(read).toEqual(texts.filter((text) => ipaddr.IPv4.isValidFourPartDecimal(text)));
+  expect(parseAddress('255.0.1.2')).toEqual({ family: 4, number: 0xff_00_01_02n });
 });

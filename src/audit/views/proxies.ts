@@ -199,8 +199,8 @@ export function effective(
   next?: string,
 ): readonly HaproxyLine[] {
   let lines = linesOf(proxy.section, keyword, next);
-  if (lines.length > 0 || proxy.bases.length === 0) return lines;
-  for (const base of proxy.bases) if (lines.length === 0) lines = linesOf(base, keyword, next);
+  for (let at = 0; lines.length === 0 && at < proxy.bases.length; at++)
+    lines = linesOf(proxy.bases[at] ?? proxy.section, keyword, next);
   return lines;
 }
 

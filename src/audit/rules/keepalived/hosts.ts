@@ -49,10 +49,11 @@ const rules: readonly Rule[] = [
     remediation: 'Remove the blocks `virtual_server` and the addresses that came with the package.',
     evaluate: (estate) => estate.of('keepalived').flatMap((file) => {
       const servers = file.document.nodes.filter(({ words }) => words[0] === 'virtual_server');
-      const addresses = vrrpInstances(estate).filter((instance) => instance.file === file).flatMap(({ node }) => entries(node, 'virtual_ipaddress').map((entry) => ({ ...entry, words: ['', ...entry.words] })));
-      const left = [...addresses, ...servers].filter(({ words }) => EXAMPLE.test(bare(words[1] ?? '')));
+      const addresses = vrrpInstances(estate).filter((instance) => instance.file === file).flatMap(({ node }) => entries(node, 'virtual_ipaddress'));
+      const addressOf = ({ keyword, words }: PlacedNode) => (keyword === 'virtual_server' ? (words[1] ?? '') : keyword);
+      const left = [...addresses, ...servers].filter((node) => EXAMPLE.test(bare(addressOf(node))));
       // One of them may be somebody's own.
-      return (left.length < 2 ? [] : left.slice(0, 1)).map((node) => hit(file, node, `${node.words[1] ?? ''} is an address of the example`));
+      return (left.length < 2 ? [] : left.slice(0, 1)).map((node) => hit(file, node, `${addressOf(node)} is an address of the example`));
     }),
   },
   {

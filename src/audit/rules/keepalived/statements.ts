@@ -65,7 +65,6 @@ const rules: readonly Rule[] = [
     explanation: 'The hosts do not hear each other’s adverts: each takes the address, and connections break at random.',
     remediation: 'Write the same virtual_router_id on all hosts that share the address.',
     evaluate: (estate) => {
-      
       const owners = new Map<string, VrrpInstance>();
       return vrrpInstances(estate).flatMap((instance) => {
         const id = setting(instance.node, 'virtual_router_id');
