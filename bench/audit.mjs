@@ -1,7 +1,7 @@
 // How long `hastack audit` takes for large inputs, and how much memory: files of 20,000 and of 80,000 lines in which
 // every section has faults, and what would be written for a spec of 5,000 hosts. Needs a build (npm run build).
-//   node bench/audit.mjs [--record]      --record: writes bench/results/audit.jsonl
-// Exit 1: above a limit, or time grows faster than the file. Processor time counts, so that others do not disturb it.
+//   node bench/audit.mjs [--runs 5] [--record]      --record: writes bench/results/audit.jsonl
+// Exit 1: the median by the clock is above a limit, or processor time grows faster than the file.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,13 +9,13 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { series } from './lib/results.mjs';
+import { median, series } from './lib/results.mjs';
 
 const MAIN = fileURLToPath(new URL('../dist/main.js', import.meta.url));
 const EXAMPLE = new URL('../examples/five-servers.yaml', import.meta.url);
 const SIZES = [20_000, 80_000];
 const HOSTS = 5000;
-const LIMITS = { lines: { seconds: 4, mebibytes: 500 }, hosts: { seconds: 30, mebibytes: 500 }, growth: 5 };
+const LIMITS = { lines: { seconds: 2, mebibytes: 500 }, hosts: { seconds: 30, mebibytes: 500 }, growth: 5 };
 const REPORT = `import process from 'node:process';
 process.on('exit', () => process.stderr.write('\\n' + JSON.stringify(process.resourceUsage())));`;
 
@@ -82,32 +82,56 @@ function measure(args) {
   return { wall, seconds: (userCPUTime + systemCPUTime) / 1e6, mebibytes: maxRSS / 1024 };
 }
 
-const { values } = parseArgs({ options: { record: { type: 'boolean', default: false } } });
+const { values } = parseArgs({
+  options: { runs: { type: 'string', default: '5' }, record: { type: 'boolean', default: false } },
+});
+if (!/^[1-9]\d*$/.test(values.runs)) throw new Error(`--runs takes a number from 1, not ${values.runs}`);
 const record = values.record ? series('audit') : () => undefined;
 const folder = mkdtempSync(join(tmpdir(), 'hastack-audit-'));
 const above = [];
 
-function judge(name, { wall, seconds, mebibytes }, limit) {
-  console.log(`${name}: ${wall.toFixed(1)} s, ${seconds.toFixed(1)} s of processor time, ${mebibytes.toFixed(0)} MiB`);
-  record({ kind: 'run', name, wall, seconds, mebibytes });
-  if (seconds > limit.seconds || mebibytes > limit.mebibytes) above.push(name);
+/** Gives the processor time. */
+function judge({ name, runs, limit }) {
+  const all = (key) => runs.map((run) => run[key]);
+  const [wall, best, worst] = [median(all('wall')), Math.min(...all('wall')), Math.max(...all('wall'))];
+  const [seconds, mebibytes] = [median(all('seconds')), Math.max(...all('mebibytes'))];
+  const range = `${best.toFixed(2)} to ${worst.toFixed(2)}`;
+  console.log(
+    `${name}: ${wall.toFixed(2)} s (${range}), ${seconds.toFixed(1)} s of processor time, ${mebibytes.toFixed(0)} MiB`,
+  );
+  record({ kind: 'run', name, wall, best, worst, seconds, mebibytes });
+  if (wall > limit.seconds || mebibytes > limit.mebibytes) above.push(name);
+  return seconds;
+}
+
+function fileOf(name, lines) {
+  const file = join(mkdtempSync(join(folder, 'lines-')), name);
+  writeFileSync(file, textOf(name, lines));
+  return { name: `${name} of ${lines} lines`, args: [file], limit: LIMITS.lines, runs: [] };
 }
 
 try {
-  const start = measure(['--explain', 'HA02']).seconds;
-  for (const name of Object.keys(SECTIONS)) {
-    const file = join(folder, name);
-    const times = SIZES.map((lines) => {
-      writeFileSync(file, textOf(name, lines));
-      const found = measure([file]);
-      judge(`${name} of ${lines} lines`, found, LIMITS.lines);
-      return found.seconds - start;
-    });
-    if (times[1] / times[0] > LIMITS.growth) above.push(`growth of ${name}`);
-  }
   const spec = join(folder, 'cluster.yaml');
   writeFileSync(spec, largeSpec());
-  judge(`what would be written for ${HOSTS} hosts`, measure(['--spec', spec]), LIMITS.hosts);
+  const small = fileOf('haproxy.cfg', 20);
+  const pairs = Object.keys(SECTIONS).map((name) => SIZES.map((lines) => fileOf(name, lines)));
+  const hosts = {
+    name: `what would be written for ${HOSTS} hosts`,
+    args: ['--spec', spec],
+    limit: LIMITS.hosts,
+    runs: [],
+  };
+  // In turn, so that a slow minute of the machine is not that of one file.
+  for (let round = 1; round <= Number(values.runs); round++) {
+    console.error(`round ${round} of ${values.runs}`);
+    for (const { args, runs } of [small, ...pairs.flat(), hosts]) runs.push(measure(args));
+  }
+  const start = judge(small);
+  for (const pair of pairs) {
+    const [short, long] = pair.map((each) => judge(each) - start);
+    if (long / short > LIMITS.growth) above.push(`growth to ${pair[1].name}`);
+  }
+  judge(hosts);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
