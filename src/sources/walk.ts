@@ -159,7 +159,7 @@ function below({ path, location }: Place, name: string): Place {
 function fileAt(place: Place, found: Stats): FoundFile {
   async function* chunks(): Chunks {
     // Each read waits for another thread: of a large file several chunks are taken at once.
-    const highWaterMark = found.size > 100 * CHUNK ? 8 * CHUNK : CHUNK;
+    const highWaterMark = found.size > 100 * CHUNK ? 4 * CHUNK : CHUNK;
     for await (const read of createReadStream(place.location, { highWaterMark }) as Chunks)
       for (let at = 0; at < read.length; at += CHUNK) yield read.subarray(at, at + CHUNK);
   }
