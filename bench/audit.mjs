@@ -33,7 +33,7 @@ const SECTIONS = {
   'haproxy-servers.cfg': (at) =>
     `listen service_${at}\n  bind 192.168.100.10:${10_000 + at}\n  balance source\n  option httpchk GET /health/${at}\n` +
     [1, 2, 3]
-      .map((host) => `  server controller${host} 192.168.100.1${host}:${10_000 + at} check inter 2000 rise 2 fall 5\n`)
+      .map((host) => `  server controller${host} 192.168.100.1${host}:${10_000 + at} check inter 9000 rise 2 fall 5\n`)
       .join(''),
   'keepalived.conf': (at) =>
     `vrrp_instance v${at} {\n interface eth${at >> 7}\n state MASTER\n virtual_router_id ${(at % 255) + 1}\n priority 100\n nopreempt\n virtual_ipaddress {\n  10.${at >> 16}.${(at >> 8) & 255}.${at & 255}\n }\n}\n`,
