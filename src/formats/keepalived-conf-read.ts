@@ -98,6 +98,7 @@ export function nodesOf(nodes: readonly PlacedNode[], ...words: readonly string[
 }
 
 function readLine(state: State, line: TextLine): void {
+  // Most lines have no condition, no definition and no escape.
   if (state.continued === undefined && !/[@$\\]/.test(line.text)) {
     readTokens(state, state.split(line.text), { placeOf: (offset) => placeIn(line, offset), condition: undefined });
     return;

@@ -68,13 +68,13 @@ function serverPorts(estate: Estate): ReadonlySet<number | undefined> {
   return ports;
 }
 
-/** Sections of any kind in whose own lines one of the words stands. */
+/** Sections of any kind in whose own lines one of the keywords stands. */
 export function sectionsWith(estate: Estate, ...words: readonly string[]): readonly Proxy[] {
   const marks = holders(estate, words);
   return marks === undefined ? [] : estate.view(allProxies).filter(({ number }) => marks[number] === OWN);
 }
 
-/** Whether one of the words stands in any line. */
+/** Whether one of the keywords stands in any line. */
 export function isWritten(estate: Estate, ...words: readonly string[]): boolean {
   return words.some((word) => estate.view(sectionsByWord).has(word));
 }
