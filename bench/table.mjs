@@ -187,10 +187,16 @@ function doctorTable(lines) {
 function auditTable(lines) {
   const runs = lines.filter(({ kind }) => kind === 'run');
   return [
-    row(['', 'time', 'processor time', 'peak memory']),
-    row(['---', '--:', '--:', '--:']),
-    ...runs.map(({ name, wall, seconds: time, mebibytes }) =>
-      row([name, seconds(wall), seconds(time), `${Math.round(mebibytes)} MiB`]),
+    row(['', 'median', 'best to worst', 'processor time', 'peak memory']),
+    row(['---', '--:', '--:', '--:', '--:']),
+    ...runs.map(({ name, wall, best, worst, seconds: time, mebibytes }) =>
+      row([
+        name,
+        seconds(wall),
+        `${best.toFixed(2)} to ${seconds(worst)}`,
+        seconds(time),
+        `${Math.round(mebibytes)} MiB`,
+      ]),
     ),
     '',
     made(runs[0]),
