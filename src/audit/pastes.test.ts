@@ -99,3 +99,9 @@ it('that lines without a section were taken for a part is said', () => {
     );
   expect([said('virt_type = kvm\n'), said('[libvirt]\nvirt_type = kvm\n')]).toEqual([['FM01'], []]);
 });
+
+it('knows a paste by lines far below its beginning', () => {
+  const text = `${'# a comment of a long file\n'.repeat(20_000)}server a 10.0.0.1:80 check\nserver b 10.0.0.2:80 check\n`;
+  const { files } = new Estate({ files: [{ path: 'paste.txt', location: '/site/paste.txt', text, mode: 0o644 }] });
+  expect(files.map(({ kind }) => kind)).toEqual(['haproxy']);
+});

@@ -12,8 +12,6 @@ const AROUND = /^(?:```\w*|(?:\[[\w.-]+@[^\]]*\]|[\w.-]+@[\w.-]+[: ]\S*) ?[#$](?
 const NAMED = /^(?:.*\n){0,3}?(?:.{0,80}\b(?:cat|less|more|vim?|nano) |# ?)(\/etc\/[\w./-]+)\s*$/m;
 const NUMBERED = /^ {0,8}(\d{1,5})(?::|[ \t\r]|$)/;
 const GREPPED = /^(\/etc\/[\w./-]+):(?:\d+:)?/;
-/** So many characters tell what a text is: more than a nova.conf with all its comments has. */
-const TELLING = 400_000;
 
 /** By what only that file has; the first that fits. */
 const NAMES: readonly (readonly [RegExp, string])[] = [
@@ -158,8 +156,7 @@ export function withoutFrame(text: string): string {
   return markedIfCut(bare, marginOf);
 }
 
-export function formerName(whole: string): string | undefined {
-  const text = whole.slice(0, TELLING);
+export function formerName(text: string): string | undefined {
   if (isNeutronFragment(text)) return NEUTRON_FRAGMENT;
   const names = text.startsWith('#!') ? NAMES : [...NAMES, ...OF_THE_CLOUD];
   return (
