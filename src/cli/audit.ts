@@ -15,8 +15,8 @@ import { prepareRun } from './run-input.ts';
 const FORMATS = ['text', 'json', 'sarif', 'junit', 'html'] as const;
 type Format = (typeof FORMATS)[number];
 
-/** Characters. Over a shorter file few rules run long enough to be optimised. */
-const LONG_FILE = 200_000;
+/** Characters. Over a shorter file few rules run long enough to be optimised; the bundle of CAs in every /etc is shorter. */
+const LONG_FILE = 500_000;
 
 interface AuditFlags {
   readonly format?: Format;

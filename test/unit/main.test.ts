@@ -204,12 +204,12 @@ it('--output writes into a pipe and through a link, and leaves both what they ar
 describe('long inputs', () => {
   it('audit finds the fault of every section, and V8 takes its flags without a word', async () => {
     const sections = Array.from(
-      { length: 6000 },
+      { length: 12_000 },
       (_, at) => `listen s${at}\n bind :${1000 + at}\n server a 10.0.0.1:80 chek\n`,
     );
     writeFileSync(join(root, 'haproxy.cfg'), sections.join(''));
     const { out, err } = await run('$H audit haproxy.cfg --verbose');
-    expect(out.match(/haproxy\.cfg:\d+:23: `chek`/g)).toHaveLength(6000);
+    expect(out.match(/haproxy\.cfg:\d+:23: `chek`/g)).toHaveLength(12_000);
     expect(err).toBe('');
   });
 
