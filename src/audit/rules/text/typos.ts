@@ -119,20 +119,16 @@ function addressWords(file: AuditFile): readonly Word[] {
       return deepStatementsOf((file as AuditFile<'drbd'>).document.statements, 'address').flatMap(({ words }) => {
         return words.slice(1).filter(({ text }) => text !== 'ipv4');
       });
-    case 'mycnf':
-      return flatMapped(
-        flatMapped((file as AuditFile<'mycnf'>).document.sections, ({ options }) => options).filter(({ key }) =>
-          /^(?:wsrep_(?:node|cluster)_address|bind_address)$/.test(mariadbName(key)),
-        ),
-        ({ value, valueAt }) => membersIn(value).map((text) => wordAt(text, valueAt)),
-      );
-    case 'pacemaker':
-      return flatMapped(
-        flatMapped((file as AuditFile<'pacemaker'>).document.resources, ({ attributes }) => attributes).filter(
-          ({ key }) => /^(?:ip|ipaddr|host_list)$/.test(key),
-        ),
-        ({ value, valueAt }) => value.split(' ').map((text) => wordAt(text, valueAt)),
-      );
+    case 'mycnf': {
+      const all = flatMapped((file as AuditFile<'mycnf'>).document.sections, ({ options }) => options);
+      const own = all.filter(({ key }) => /^(?:wsrep_(?:node|cluster)_address|bind_address)$/.test(mariadbName(key)));
+      return flatMapped(own, ({ value, valueAt }) => membersIn(value).map((text) => wordAt(text, valueAt)));
+    }
+    case 'pacemaker': {
+      const all = flatMapped((file as AuditFile<'pacemaker'>).document.resources, ({ attributes }) => attributes);
+      const own = all.filter(({ key }) => /^(?:ip|ipaddr|host_list)$/.test(key));
+      return flatMapped(own, ({ value, valueAt }) => value.split(' ').map((text) => wordAt(text, valueAt)));
+    }
     case 'memcached':
       return (file as AuditFile<'memcached'>).document.options
         .filter(({ key }) => /^-*(?:l|listen)$/.test(key))
