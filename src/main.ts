@@ -1,4 +1,3 @@
-#!/usr/bin/env node
 // The program: gives the command line the real world (streams, files, clock, signals) and exits with its code.
 // A reader that closes the pipe is no error: the rest of the output is dropped and the command ends as it would.
 import { spawn } from 'node:child_process';
@@ -30,14 +29,16 @@ const world: World = {
   clock: systemClock,
   randomBytes: systemRandom,
   files: realFiles(),
-  program: [process.execPath, fileURLToPath(import.meta.url)],
+  program: [process.execPath, fileURLToPath(new URL('main.js', import.meta.url))],
   attach,
   expectBurst,
   version: readVersion,
   ...handleSignals(),
 };
 
-process.exitCode = await runCli(process.argv.slice(2), world);
+export async function main(): Promise<void> {
+  process.exitCode = await runCli(process.argv.slice(2), world);
+}
 
 function outputOf(stream: NodeJS.WriteStream): OutputStream {
   let open = true;

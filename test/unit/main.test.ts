@@ -220,3 +220,9 @@ describe('long inputs', () => {
     expect((await run('$H doctor nova.log')).out).toContain('nova.log:150001');
   });
 });
+
+it('V8 takes the bytecode of the build', async () => {
+  const code = `import { scriptOf } from './dist/parts.mjs'; console.log(scriptOf(process.argv[1]).cachedDataRejected)`;
+  const { out } = await run(`${process.execPath} --input-type=module -e "${code}" dist/main-*.cjs`);
+  expect(out).toBe('false\n');
+});
