@@ -31,13 +31,13 @@ export class RuleFinding implements AuditFinding {
   readonly source: string;
   readonly effect: Effect;
   readonly title: string;
-  readonly message: string;
   readonly at: Position;
   readonly remediation: string;
   declare readonly host?: string;
   declare readonly write?: string;
   declare readonly patch?: Patch;
   readonly #file: AuditFile | undefined;
+  readonly #unmasked: string;
 
   constructor(rule: Rule, { file, hit: { at, host, message, write, patch } }: Found, severity: Severity) {
     this.rule = rule.id;
@@ -46,7 +46,7 @@ export class RuleFinding implements AuditFinding {
     this.source = rule.source ?? 'judgement only: no source or drill proves it yet';
     this.effect = rule.effect;
     this.title = rule.title;
-    this.message = masked(message);
+    this.#unmasked = message;
     this.at = file?.within === undefined ? at : { ...at, file: file.within };
     this.remediation = remediationOf(rule, write);
     this.#file = file;
@@ -54,6 +54,11 @@ export class RuleFinding implements AuditFinding {
     if (write !== undefined) this.write = write;
     if (patch !== undefined && (file === undefined || takesPatch(file, patch)))
       this.patch = file?.view(isOfWindows) === true ? withReturns(patch) : patch;
+  }
+
+  /** Of thousands that are alike, a terminal shows few. */
+  get message(): string {
+    return masked(this.#unmasked);
   }
 
   /** The line's text, not its number; hashed, since it may hold a password. Made when asked for: few ask. */
@@ -64,7 +69,7 @@ export class RuleFinding implements AuditFinding {
   }
 
   toJSON(): object {
-    return Object.assign({}, this, { fingerprint: this.fingerprint });
+    return Object.assign({}, this, { message: this.message, fingerprint: this.fingerprint });
   }
 }
 

@@ -3,6 +3,7 @@
 import { CRM_STATEMENT } from '../formats/crm-config-read.ts';
 import { SERVER_OPTION } from '../formats/my-cnf-read.ts';
 import { PCS_COMMAND } from '../formats/pcs-commands-read.ts';
+import { firstFound } from '../lib/patterns.ts';
 import { OF_HAPROXY, OF_KEEPALIVED, markedIfCut } from './balancer-fragments.ts';
 import { NEUTRON_FRAGMENT, fileOfLines, fileOfSections, isNeutronFragment } from './ini-fragments.ts';
 
@@ -161,7 +162,7 @@ export function formerName(text: string): string | undefined {
   const names = text.startsWith('#!') ? NAMES : [...NAMES, ...OF_THE_CLOUD];
   return (
     NAMED.exec(text.slice(0, 500))?.[1] ??
-    names.find(([pattern]) => pattern.test(text))?.[1] ??
+    firstFound(names, text) ??
     networkName(text) ??
     fileOfLines(text) ??
     fileOfSections(text)

@@ -4,10 +4,11 @@
 // not evaluated: their lines stay in place and everything inside is marked `conditional`. Variables of the
 // environment stay as written (`expands`). Manual: https://docs.haproxy.org/3.0/configuration.html#2
 import { grouped } from '../lib/grouped.ts';
+import { remembered } from '../lib/remembered.ts';
 import type { Parsed, Place } from './document.ts';
 import type { HaproxySection } from './haproxy-cfg-write.ts';
 import { plainWords, splitHaproxyLine } from './haproxy-words.ts';
-import { keptWords } from './kept-words.ts';
+import { isLikeKeyword, keptWords } from './kept-words.ts';
 import { Problems, placeIn, textLines } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
@@ -22,7 +23,7 @@ export interface HaproxyLine extends Place {
   readonly words: readonly HaproxyPlacedWord[];
   /** The same without their places. */
   readonly texts: readonly string[];
-  /** The same for all lines of a file that are written alike. */
+  /** The number of the first line of the file that is written alike. */
   readonly original: number;
   readonly modifier?: 'no' | 'default' | undefined;
   /** The first word after the modifier: `timeout`, `server`, `.if`. */
@@ -51,6 +52,8 @@ interface State {
   readonly problems: Problems;
   readonly sections: (HaproxyReadSection & { readonly lines: HaproxyLine[]; readonly keywords: string[] })[];
   readonly kept: (word: string) => string;
+  /** What follows the name and the address of a server is mostly that of many others. */
+  readonly parameters: (written: string) => readonly string[] | undefined;
   /** By what is written: sections repeat many of their lines. */
   readonly originals: Map<string, Line>;
   /** Places of the .if that are open, and whether their .else was seen. */
@@ -67,16 +70,18 @@ const PROXIES: ReadonlySet<string> = new Set(['frontend', 'backend', 'listen']);
 const NEGATABLE: ReadonlySet<string> = new Set(
   'option log busy-polling set-dumpable strict-limits insecure-fork-wanted numa-cpu-mapping'.split(' '),
 );
-const SMALL_A = 97;
+const PLAIN_SERVER = /^[ \t]*server +([\w.-]+) +([\w.:-]+) /;
 const MOST_WORDS = 64;
 const DEEPEST_CONDITION = 15;
 
 export function parseHaproxyCfg(text: string, file: string): Parsed<HaproxyDocument> {
   const problems = new Problems();
+  const kept = keptWords();
   const state: State = {
     problems,
     sections: [],
-    kept: keptWords(),
+    kept,
+    parameters: remembered((written: string) => plainWords(written)?.map(kept)),
     originals: new Map(),
     conditions: [],
   };
@@ -207,13 +212,11 @@ function readLine(state: State, written: TextLine): void {
   else addLine(state, line);
 }
 
-/** By its ends: names, addresses and numbers, of which a file has thousands, mostly have no letters there. */
-function isLikeKeyword(word: string): boolean {
-  return word.charCodeAt(0) >= SMALL_A && word.charCodeAt(word.length - 1) >= SMALL_A;
-}
-
 /** None of a line that HAProxy cannot split. */
-function textsOf({ problems, kept }: State, line: TextLine): readonly string[] {
+function textsOf({ problems, kept, parameters }: State, line: TextLine): readonly string[] {
+  const server = PLAIN_SERVER.exec(line.text);
+  const rest = server && parameters(line.text.slice(server[0].length));
+  if (server && rest) return ['server', server[1] ?? '', server[2] ?? ''].concat(rest);
   const plain = plainWords(line.text);
   if (plain !== undefined) return plain.map((word) => (isLikeKeyword(word) ? kept(word) : word));
   const { words, problem } = splitHaproxyLine(line.text);

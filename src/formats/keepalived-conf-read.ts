@@ -8,7 +8,7 @@ import type { KeepalivedNode } from './keepalived-conf-write.ts';
 import { substitute } from './keepalived-substitute.ts';
 import { splitKeepalivedLine } from './keepalived-words.ts';
 import type { KeepalivedToken, KeepalivedTokens } from './keepalived-words.ts';
-import { keptWords } from './kept-words.ts';
+import { isLikeKeyword, keptWords } from './kept-words.ts';
 import { Problems, placeIn, textLines, trimmedPart } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
@@ -31,18 +31,38 @@ export interface KeepalivedDocument {
   readonly definitions: readonly KeepalivedDefinition[];
 }
 
-type Statement = Omit<PlacedNode, 'block'>;
+/** Lines that are written alike share their words. */
+class Statement implements PlacedNode {
+  readonly keyword: string;
+  readonly words: readonly string[];
+  readonly line: number;
+  readonly column: number;
+  block?: PlacedNode[];
+  declare condition?: string;
+  readonly #offsets: readonly number[];
+
+  constructor(line: number, words: readonly string[], offsets: readonly number[]) {
+    this.keyword = words[0] ?? '';
+    this.words = words;
+    this.line = line;
+    this.column = (offsets[0] ?? 0) + 1;
+    this.#offsets = offsets;
+  }
+
+  get wordsAt(): readonly Place[] {
+    return this.words.map((_, at) => ({ line: this.line, column: (this.#offsets[at] ?? 0) + 1 }));
+  }
+}
 
 interface State {
   readonly problems: Problems;
   readonly definitions: KeepalivedDefinition[];
   /** The same by name: the last one counts. */
   readonly values: Map<string, string>;
-  readonly kept: (word: string) => string;
   /** Blocks repeat many of their lines. */
-  readonly split: (line: string) => KeepalivedTokens;
+  readonly split: (line: string) => Runs;
   readonly top: PlacedNode[];
-  readonly open: (Statement & { readonly block: PlacedNode[] })[];
+  readonly open: Statement[];
   /** A line whose block may open on the next one. */
   pending: Statement | undefined;
   /** Braces beyond the deepest level that is kept. */
@@ -61,12 +81,12 @@ const DEEPEST = 100;
 
 export function parseKeepalivedConf(text: string, file: string): Parsed<KeepalivedDocument> {
   const problems = new Problems();
+  const kept = keptWords();
   const state: State = {
     problems,
     definitions: [],
     values: new Map(),
-    kept: keptWords(),
-    split: remembered((line: string) => splitKeepalivedLine(line, { keepsNames: true })),
+    split: remembered((line: string) => runsOf(line, kept)),
     top: [],
     open: [],
     pending: undefined,
@@ -100,7 +120,7 @@ export function nodesOf(nodes: readonly PlacedNode[], ...words: readonly string[
 function readLine(state: State, line: TextLine): void {
   // Most lines have no condition, no definition and no escape.
   if (state.continued === undefined && !/[@$\\]/.test(line.text)) {
-    readTokens(state, state.split(line.text), { placeOf: (offset) => placeIn(line, offset), condition: undefined });
+    readRuns(state, state.split(line.text), { line });
     return;
   }
   const statement = trimmedPart(line.text);
@@ -125,56 +145,58 @@ function readLine(state: State, line: TextLine): void {
   let begin = 0;
   for (const part of text.includes('\n') ? text.split('\n') : [text]) {
     const base = begin;
-    const placeOf = (offset: number): Place => placeIn(line, rest.start + originOf(base + offset));
-    readTokens(state, state.split(part), { placeOf, condition });
+    readRuns(state, state.split(part), { line, originOf: (offset) => rest.start + originOf(base + offset), condition });
     begin += part.length + 1;
   }
 }
 
-function readTokens(
-  state: State,
-  { tokens, problem }: KeepalivedTokens,
-  line: { readonly placeOf: (offset: number) => Place; readonly condition: string | undefined },
-): void {
-  if (problem !== undefined) state.problems.add(line.placeOf(problem.offset), problem.message);
-  let words: KeepalivedToken[] = [];
-  const statement = (): Statement | undefined => {
-    const first = words[0];
-    if (first === undefined) return undefined;
-    const { line: number, column } = line.placeOf(first.offset);
-    const wordsAt = words.map(({ offset }) => line.placeOf(offset));
-    // Each field by its name: objects made by a spread are slow to read, and a hundred rules read them.
-    const keyword = state.kept(first.text);
-    const plain = {
-      keyword,
-      words: words.map(({ text }, index) => (index === 0 ? keyword : text)),
-      wordsAt,
-      line: number,
-      column,
-    };
-    const made = line.condition === undefined ? plain : { ...plain, condition: line.condition };
-    words = [];
-    return made;
-  };
-  for (const token of tokens) {
-    if (token.kind === 'word') words.push(token);
-    else {
-      const before = statement();
-      if (before !== undefined) setPending(state, before);
-      if (token.kind === 'open') openBlock(state, line.placeOf(token.offset));
-      else {
-        flush(state);
-        if (!closeBlock(state)) state.problems.add(line.placeOf(token.offset), 'this } closes nothing');
-      }
-    }
-  }
-  const last = statement();
-  if (last !== undefined) setPending(state, last);
+/** Words that stand between the braces of a line, or one brace. */
+interface Run {
+  readonly kind: KeepalivedToken['kind'];
+  readonly words: readonly string[];
+  readonly offsets: readonly number[];
 }
 
-function setPending(state: State, statement: Statement): void {
-  flush(state);
-  state.pending = statement;
+interface Runs extends Pick<KeepalivedTokens, 'problem'> {
+  readonly runs: readonly Run[];
+}
+
+function runsOf(text: string, kept: (word: string) => string): Runs {
+  const { tokens, problem } = splitKeepalivedLine(text, { keepsNames: true });
+  const starts = tokens
+    .map((_, at) => at)
+    .filter((at) => at === 0 || tokens[at]?.kind !== 'word' || tokens[at - 1]?.kind !== 'word');
+  const runs = starts.map((start, index) => {
+    const own = tokens.slice(start, starts[index + 1]);
+    const words = own.map((token, at) => (at === 0 && isLikeKeyword(token.text) ? kept(token.text) : token.text));
+    return { kind: own[0]?.kind ?? 'word', words, offsets: own.map(({ offset }) => offset) };
+  });
+  return problem === undefined ? { runs } : { runs, problem };
+}
+
+interface Source {
+  readonly line: TextLine;
+  /** From an offset in what was split to one in the line, where they differ. */
+  readonly originOf?: (offset: number) => number;
+  readonly condition?: string | undefined;
+}
+
+function readRuns(state: State, { runs, problem }: Runs, { line, originOf, condition }: Source): void {
+  if (problem !== undefined)
+    state.problems.add(placeIn(line, originOf?.(problem.offset) ?? problem.offset), problem.message);
+  for (const run of runs) {
+    const offsets =
+      originOf === undefined ? run.offsets : run.offsets.map((offset) => Math.min(originOf(offset), line.text.length));
+    if (run.kind === 'word') {
+      flush(state);
+      state.pending = new Statement(line.number, run.words, offsets);
+      if (condition !== undefined) state.pending.condition = condition;
+    } else if (run.kind === 'open') openBlock(state, placeIn(line, offsets[0] ?? 0));
+    else {
+      flush(state);
+      if (!closeBlock(state)) state.problems.add(placeIn(line, offsets[0] ?? 0), 'this } closes nothing');
+    }
+  }
 }
 
 /** The pending line opens no block: it is complete. */
@@ -187,9 +209,10 @@ function flush(state: State): void {
 }
 
 function openBlock(state: State, place: Place): void {
-  const statement = state.pending ?? { keyword: '', words: [], wordsAt: [], ...place };
+  const statement = state.pending ?? new Statement(place.line, [], [place.column - 1]);
+  statement.block = [];
   state.pending = undefined;
-  if (state.open.length < DEEPEST) state.open.push(Object.assign(statement, { block: [] }));
+  if (state.open.length < DEEPEST) state.open.push(statement);
   else if (state.tooDeep++ === 0) state.problems.add(place, `blocks nested deeper than ${DEEPEST}`);
 }
 

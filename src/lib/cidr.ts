@@ -20,7 +20,7 @@ export interface Address {
 }
 
 /** ipaddr.js reads an address twice to tell, and throws for what is none. */
-const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
+export const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
 
 /** Four-part decimal IPv4 or IPv6 without a zone; undefined for anything else (`10.1`, `010.0.0.1`, `fe80::1%eth0`). */
 export function parseAddress(text: string): Address | undefined {

@@ -48,7 +48,7 @@ function byUrl(file: AuditFile<'oslo'>, option: Option): readonly Call[] {
 
 /** Until Mitaka the address of Keystone stood in three options, with https as the default of one. */
 function byParts(file: AuditFile<'oslo'>): readonly Call[] {
-  return file.document.sections.flatMap(({ name }) => {
+  return [...new Set(file.document.sections.map(({ name }) => name))].flatMap((name) => {
     const option = iniOption(file.document, name, 'auth_host');
     if (option === undefined || iniOption(file.document, name, 'identity_uri') !== undefined) return [];
     const scheme = iniOption(file.document, name, 'auth_protocol');

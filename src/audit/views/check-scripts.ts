@@ -1,5 +1,6 @@
 // What keepalived runs: the files behind its check and notify scripts, as far as they are among the files of the host.
 import type { PlacedNode } from '../../formats/keepalived-conf-read.ts';
+import { remembered } from '../../lib/remembered.ts';
 import type { AuditFile, Estate } from '../estate.ts';
 import { commandOf, scripts, setting } from './vrrp.ts';
 
@@ -12,6 +13,14 @@ export interface ScriptFile {
 
 /** The file that a command runs, when the host's tree holds files of that part of the system. */
 export function scriptFile(estate: Estate, file: AuditFile, command: string): ScriptFile | undefined {
+  return estate.view(scriptFiles)(file)(command);
+}
+
+function scriptFiles(estate: Estate) {
+  return remembered((file: AuditFile) => remembered((command: string) => findScript(estate, file, command)));
+}
+
+function findScript(estate: Estate, file: AuditFile, command: string): ScriptFile | undefined {
   const path = command.split(' ').find((word) => word.startsWith('/'));
   if (path === undefined) return undefined;
   const own = estate.hostOf(file).files;

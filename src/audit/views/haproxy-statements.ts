@@ -37,12 +37,21 @@ const OPEN = /\{\{|\{%|^<[^<>]*>|^<[A-Za-z%]|^\.\.\.|^\$/;
 const SIGN_OF_OPEN = /\{[{%]|[<$\\'"]|\.\.\./;
 
 export function statements(estate: Estate, ...keywords: readonly string[]): readonly Statement[] {
-  return chosen(estate.view(byKeyword), keywords);
+  return joined(keywords.map((keyword) => estate.view(byKeyword)(keyword).all));
 }
 
-function chosen<T>(all: ReadonlyMap<string, readonly T[]>, keywords: readonly string[]): readonly T[] {
-  const found = keywords.map((keyword) => all.get(keyword)).filter((each) => each !== undefined);
+function joined<T>(lists: readonly (readonly T[])[]): readonly T[] {
+  const found = lists.filter(({ length }) => length > 0);
   return found.length > 1 ? (NONE as readonly T[]).concat(...found) : (found[0] ?? NONE);
+}
+
+/** The servers whose target is more than an address of IPv4 and a port, as a name or a path is. */
+export function namedServers(estate: Estate): readonly Statement[] {
+  return estate.view(serversWithNames);
+}
+
+function serversWithNames(estate: Estate): readonly Statement[] {
+  return worded(estate, ['server'], ({ words }) => /[^\d.:]/.test(words[2] ?? ''));
 }
 
 /** The statements whose wording passes the test, which is asked once for each. Copies follow their first. */
@@ -51,10 +60,8 @@ export function worded(
   keywords: readonly string[],
   test: (wording: Wording) => boolean,
 ): readonly Statement[] {
-  return flatMapped(chosen(estate.view(wordings), keywords).filter(test), (first) => [
-    first,
-    ...(first.copies ?? NONE),
-  ]);
+  const passed = joined(keywords.map((keyword) => estate.view(byKeyword)(keyword).firsts.filter(test)));
+  return flatMapped(passed, (first) => (first.copies === undefined ? [first] : [first, ...first.copies]));
 }
 
 /** `faults` for a judge that needs only the wording. */
@@ -118,39 +125,34 @@ function sectionsByKeyword({ document }: Proxy['file']): ReadonlyMap<string, rea
   return grouped(document.sections, ({ keyword }) => keyword);
 }
 
-function byKeyword(estate: Estate): ReadonlyMap<string, readonly Statement[]> {
-  return grouped(
-    flatMapped(estate.of('haproxy'), (file) => file.view(read).all),
-    ({ line }) => line.keyword,
-  );
+interface Lists {
+  readonly all: Statement[];
+  readonly firsts: Repeated[];
 }
 
-function wordings(estate: Estate): ReadonlyMap<string, readonly Repeated[]> {
-  return grouped(
-    flatMapped(estate.of('haproxy'), (file) => file.view(read).firsts),
-    ({ line }) => line.keyword,
-  );
+function byKeyword(estate: Estate): (keyword: string) => Lists {
+  const listsOf = remembered((_keyword: string): Lists => ({ all: [], firsts: [] }));
+  for (const file of estate.of('haproxy')) read(file, listsOf);
+  return listsOf;
 }
 
-function read(file: Proxy['file']) {
-  const all: Statement[] = [];
-  const firsts: Repeated[] = [];
+function read(file: Proxy['file'], listsOf: (keyword: string) => Lists): void {
   const mayBeOpen = SIGN_OF_OPEN.test(file.text);
-  const knownIn = remembered((_kind: string) => new Map<number, Repeated>());
+  const byLineIn = remembered((_kind: string): (Repeated | undefined)[] => []);
   for (const section of file.document.sections.filter(({ keyword }) => JUDGED.has(keyword))) {
-    const known = knownIn(section.keyword);
+    const byLine = byLineIn(section.keyword);
     for (const line of section.lines) {
       if (line.modifier !== undefined || (mayBeOpen && isOpen(line))) continue;
       const statement = { file, section, line, words: line.texts, copies: undefined };
-      const first = known.get(line.original);
+      const { all, firsts } = listsOf(line.keyword);
+      const first = byLine[line.original];
       all.push(statement);
       if (first === undefined) {
-        known.set(line.original, statement);
+        byLine[line.original] = statement;
         firsts.push(statement);
       } else (first.copies ??= []).push(statement);
     }
   }
-  return { all, firsts };
 }
 
 function isOpen(line: HaproxyLine): boolean {

@@ -64,7 +64,7 @@ function bindsOf(proxy: Proxy): readonly Bind[] {
   const binds: Bind[] = [];
   for (const line of bindLines(proxy)) {
     const target = line.texts[1];
-    for (const text of target === undefined || expands(line, 1) ? [] : target.split(',')) {
+    for (const text of target === undefined || expands(line, 1) ? [] : targetsIn(target)) {
       const found = addressOf(text);
       if (found !== undefined) binds.push({ address: found.address, port: found.port, proxy, line });
     }
@@ -191,4 +191,9 @@ function apis(host: HostFacts): readonly Listener[] {
 
 function isOf({ name }: AuditFile, service: string): boolean {
   return new RegExp(`(?:^|/)${service}(?:-api)?\\.conf$`).test(name);
+}
+
+/** Those of one `bind`. Most have one, and `split` takes long to see that. */
+export function targetsIn(word: string): readonly string[] {
+  return word.includes(',') ? word.split(',') : [word];
 }

@@ -76,15 +76,14 @@ export function sectionsWith(estate: Estate, ...words: readonly string[]): reado
 
 /** Whether one of the keywords stands in any line. */
 export function isWritten(estate: Estate, ...words: readonly string[]): boolean {
-  return words.some((word) => estate.view(sectionsByWord).has(word));
+  return words.some((word) => sectionsOfWord(estate, word).length > 0);
 }
 
 const [INHERITED, OWN] = [1, 2];
 
 /** For each section by its number, how it has one of the words; nothing when none has. */
 function holders(estate: Estate, words: readonly string[]): Uint8Array | undefined {
-  const index = estate.view(sectionsByWord);
-  const having = words.map((word) => index.get(word)).filter((each) => each !== undefined);
+  const having = words.map((word) => sectionsOfWord(estate, word)).filter(({ length }) => length > 0);
   if (having.length === 0) return undefined;
   const marks = new Uint8Array(estate.view(allProxies).length);
   for (const numbers of having) for (const number of numbers) marks[number] = OWN;
@@ -93,22 +92,38 @@ function holders(estate: Estate, words: readonly string[]): Uint8Array | undefin
   return marks;
 }
 
+function sectionsOfWord(estate: Estate, word: string): readonly number[] {
+  if (!isValue(word)) return estate.view(sectionsByWord).get(word) ?? [];
+  return estate
+    .view(allProxies)
+    .filter(({ section }) => section.lines.some(({ texts }) => texts.includes(word)))
+    .map(({ number }) => number);
+}
+
 function sectionsByWord(estate: Estate): ReadonlyMap<string, readonly number[]> {
   const index = new Map<string, number[]>();
   const add = (text: string, number: number): void => {
     const known = index.get(text);
     if (known === undefined) index.set(text, [number]);
-    else if (known.at(-1) !== number) known.push(number);
+    else if (known[known.length - 1] !== number) known.push(number);
   };
-  for (const { section, number } of estate.view(allProxies))
-    for (const { texts } of section.lines) for (const text of texts) if (!isValue(text)) add(text, number);
+  for (const { section, number } of estate.view(allProxies)) {
+    let above: readonly string[] = [];
+    for (const { texts } of section.lines) {
+      for (let at = 0; at < texts.length; at++) {
+        const text = texts[at] ?? '';
+        if (!isValue(text) && text !== above[at]) add(text, number);
+      }
+      above = texts;
+    }
+  }
   return index;
 }
 
-/** It begins with a slash, a digit or a colon. Most different words of a file do, and no keyword. */
+/** It ends in a digit, as most different words of a file do and few keywords: such words are not worth an index. */
 function isValue(word: string): boolean {
-  const code = word.charCodeAt(0);
-  return code >= 47 && code <= 58;
+  const code = word.charCodeAt(word.length - 1);
+  return code >= 48 && code <= 57;
 }
 
 function heirsOfDefaults(estate: Estate): readonly (readonly [base: number, heirs: readonly number[]])[] {
@@ -130,7 +145,7 @@ const HEADS: ReadonlySet<string> = new Set(['global', 'defaults']);
 
 function allProxies(estate: Estate): readonly Proxy[] {
   let count = 0;
-  return estate.of('haproxy').flatMap((file) => {
+  return flatMapped(estate.of('haproxy'), (file) => {
     const { sections } = file.document;
     const whole = sections.some(({ keyword }) => HEADS.has(keyword));
     const inherited = whole ? inheritance(file.document) : undefined;
@@ -158,10 +173,9 @@ function proxyOf({
   whole,
   process,
 }: Omit<Proxy, 'name' | 'defaults' | 'mode' | 'servers' | 'serves'>): Proxy {
-  const servers: Server[] = [];
   const name = section.name ?? '';
   const mode = effective({ section, bases }, 'mode').at(-1)?.texts[1] === 'http' ? 'http' : 'tcp';
-  const proxy: Proxy = {
+  const proxy: { -readonly [Key in keyof Proxy]: Proxy[Key] } = {
     number,
     file,
     section,
@@ -171,20 +185,19 @@ function proxyOf({
     process,
     name,
     mode,
-    servers,
+    servers: [],
     serves: NOTHING,
   };
-  for (const server of readServers(proxy)) servers.push(server);
-  return servers.length === 0 ? proxy : Object.assign(proxy, { serves: servedBy(proxy) });
+  proxy.servers = readServers(proxy);
+  if (proxy.servers.length > 0) proxy.serves = servedBy(proxy);
+  return proxy;
 }
 
 /** Deployers write a file for each service beside haproxy.cfg; HAProxy reads them as one, defaults first. */
 function sharedDefaults(estate: Estate, file: AuditFile<'haproxy'>): HaproxyReadSection | undefined {
-  return estate
-    .hostOf(file)
-    .of('haproxy')
-    .flatMap(({ document }) => document.sections)
-    .find(({ keyword }) => keyword === 'defaults');
+  return flatMapped(estate.hostOf(file).of('haproxy'), ({ document }) => document.sections).find(
+    ({ keyword }) => keyword === 'defaults',
+  );
 }
 
 /** Files without a head in one directory are read together; one with a head may be of another process. */
@@ -221,15 +234,17 @@ export function isKindOfCheck({ keyword, texts }: HaproxyLine): boolean {
 
 /** A proxy has one kind of check: the last one that is written. */
 export function checkOf({ section, bases }: Proxy): HaproxyLine | undefined {
-  return lastCheck(section) ?? bases.map(lastCheck).find((line) => line !== undefined);
+  return findCheck(section) ?? bases.map(lastCheck).find((line) => line !== undefined);
 }
 
 /** Thousands of proxies may ask one defaults section. */
-export const lastCheck = rememberedFor((section: HaproxyReadSection) =>
-  linesOf(section, 'option').findLast(({ texts, modifier }) =>
+export const lastCheck = rememberedFor(findCheck);
+
+function findCheck(section: HaproxyReadSection): HaproxyLine | undefined {
+  return linesOf(section, 'option').findLast(({ texts, modifier }) =>
     CHECKS.includes(texts[modifier === undefined ? 1 : 2] ?? ''),
-  ),
-);
+  );
+}
 
 export function serversOf(proxy: Proxy): readonly Server[] {
   return proxy.servers;
@@ -239,13 +254,11 @@ function readServers(proxy: Proxy): readonly Server[] {
   const lines = linesOf(proxy.section, 'server');
   if (lines.length === 0) return [];
   // Each default-server adds to those before it, also to those of defaults, and holds for the servers below it.
-  const inherited = [
-    ...flatMapped(proxy.bases.toReversed(), (base) => flatMapped(linesOf(base, 'default-server'), argumentsOf)),
-  ];
-  const ahead = linesOf(proxy.section, 'default-server').toReversed();
+  const inherited = proxy.bases.reduce((below: string[], base) => defaultParameters(base).concat(below), []);
+  const own = linesOf(proxy.section, 'default-server');
+  let next = 0;
   const named = lines.map((line) => {
-    while ((ahead.at(-1)?.line ?? Infinity) < line.line)
-      for (const word of argumentsOf(ahead.pop())) inherited.push(word);
+    while ((own[next]?.line ?? Infinity) < line.line) for (const word of argumentsOf(own[next++])) inherited.push(word);
     const words = line.texts;
     const rest = words.slice(3);
     const { address, port } = targetParts(words[2] ?? '');
@@ -263,6 +276,10 @@ function readServers(proxy: Proxy): readonly Server[] {
   // An unchecked backup that is a checked server again is no further one: it is for the moment when all checks fail.
   return named.filter((server) => has(server, 'check') || !has(server, 'backup') || !checked.has(targetOf(server)));
 }
+
+const defaultParameters = rememberedFor((base: HaproxyReadSection) =>
+  flatMapped(linesOf(base, 'default-server'), argumentsOf),
+);
 
 function argumentsOf(line: HaproxyLine | undefined): readonly string[] {
   return line?.texts.slice(1) ?? [];
@@ -282,14 +299,17 @@ function targetOf({ address, port }: Server): string {
 
 /** And no later word takes it back, as `no-check` does with the `check` of default-server. */
 export function has({ words }: Server, word: string): boolean {
-  return (
-    words.includes(word) && !words.includes(word === 'disabled' ? 'enabled' : `no-${word}`, words.lastIndexOf(word))
-  );
+  if (!words.includes(word)) return false;
+  const opposite = oppositeOf(word);
+  return !words.includes(opposite) || words.lastIndexOf(opposite) < words.lastIndexOf(word);
 }
+
+const oppositeOf = remembered((word: string) => (word === 'disabled' ? 'enabled' : `no-${word}`));
 
 /** The value of a parameter of a server (`inter 2s`); the last one counts. */
 export function parameter({ words }: Server, name: string): string | undefined {
-  return words.includes(name) ? words[words.lastIndexOf(name) + 1] : undefined;
+  for (let at = words.length - 1; at >= 0; at--) if (words[at] === name) return words[at + 1];
+  return undefined;
 }
 
 const UNITS = new Map(Object.entries({ us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }));
@@ -348,13 +368,13 @@ const API_PORTS = [
 
 function servedBy({ servers, name }: Proxy): Proxy['serves'] {
   const onPorts = (wanted: readonly number[]): boolean => servers.some(({ port }) => port !== undefined && wanted.includes(port)); // prettier-ignore
-  const isNamed = (pattern: RegExp): boolean => pattern.test(name) && !onPorts(WEB_PORTS);
+  const isNamed = (word: RegExp, but?: RegExp): boolean =>
+    word.test(name) && but?.test(name) !== true && !onPorts(WEB_PORTS);
   return {
     api: onPorts(API_PORTS),
-    galera: onPorts([3306]) || isNamed(/^(?!.*admin).*(?:galera|mysql|mariadb|percona)/i),
+    galera: onPorts([3306]) || isNamed(/galera|mysql|mariadb|percona/i, /admin/i),
     rabbit:
-      onPorts([5671, 5672]) ||
-      isNamed(/^(?!.*(?:mgmt|management|console|stream\b(?<!upstream)|mqtt|stomp)).*(?:rabbit|amqp)/i),
+      onPorts([5671, 5672]) || isNamed(/rabbit|amqp/i, /mgmt|management|console|stream\b(?<!upstream)|mqtt|stomp/i),
     memcached: onPorts([11_211]) || isNamed(/memcache/i),
   };
 }

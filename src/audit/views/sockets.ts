@@ -2,7 +2,7 @@
 // of the family and the many ways to write an address. What is no TCP port (paths, QUIC, descriptors) is left out.
 // Manual: HAProxy configuration manual, bind and "Address formats"
 import type { HaproxyLine } from '../../formats/haproxy-cfg-read.ts';
-import { bindLines } from './listeners.ts';
+import { bindLines, targetsIn } from './listeners.ts';
 import type { Proxy } from './proxies.ts';
 
 export interface Socket {
@@ -22,7 +22,7 @@ const SOCKET = /^(?:(?:stream\+)?(?:ipv|tcp|mptcp)([46])?@|ip@)?([^@/]*):(\d+)(?
 export function socketsOf(proxy: Proxy): readonly Socket[] {
   const sockets: Socket[] = [];
   for (const line of bindLines(proxy)) {
-    for (const text of (line.texts[1] ?? '').split(',')) {
+    for (const text of targetsIn(line.texts[1] ?? '')) {
       const { 1: family, 2: host, 3: first, 4: last = first } = SOCKET.exec(text) ?? [];
       if (host === undefined) continue;
       sockets.push({ proxy, line, text, address: spelling(host, family), first: Number(first), last: Number(last) });

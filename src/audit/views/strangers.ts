@@ -77,6 +77,7 @@ type Verdict = Pick<Stranger, 'kind' | 'meant'>;
 /** The same words come again and again: each is looked up once. */
 function judging(vocabulary: Vocabulary) {
   const known = new Map<string, Verdict | undefined>();
+  const isKnownIn = remembered((section: string) => remembered((word: string) => vocabulary.has(section, word)));
   const guesses = remembered((section: string) =>
     nearestAmong(
       vocabulary.words().filter((word) => vocabulary.has(section, word)),
@@ -84,7 +85,7 @@ function judging(vocabulary: Vocabulary) {
     ),
   );
   return (section: string, word: string, next: string): Verdict | undefined => {
-    if (vocabulary.has(section, word)) return undefined;
+    if (isKnownIn(section)(word)) return undefined;
     const key = `${section} ${word} ${next}`;
     if (!known.has(key)) known.set(key, judged(vocabulary, { section, word, next }, guesses(section)));
     return known.get(key);

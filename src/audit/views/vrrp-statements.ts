@@ -1,6 +1,6 @@
 // Every statement of Keepalived's files with the block that it stands in, for rules that judge what is behind a keyword.
 import type { PlacedNode } from '../../formats/keepalived-conf-read.ts';
-import { parseAddress } from '../../lib/cidr.ts';
+import { IPV4, parseAddress } from '../../lib/cidr.ts';
 import { flatMapped } from '../../lib/flat-mapped.ts';
 import { grouped } from '../../lib/grouped.ts';
 import type { AuditFile, Estate } from '../estate.ts';
@@ -26,7 +26,7 @@ export function isOpen(word: string): boolean {
 
 /** 0 for what is no address. */
 export function familyOf(word: string): 0 | 4 | 6 {
-  return parseAddress(word)?.family ?? 0;
+  return IPV4.test(word) ? 4 : (parseAddress(word)?.family ?? 0);
 }
 
 /** All that Keepalived reads is in this file, and is read on every host. */

@@ -111,7 +111,7 @@ const rules: readonly Rule[] = [
     remediation: 'Write ADDRESS:PORT, without http://, a path or a prefix length.',
     evaluate: (estate) => [
       ...wordFaults(estate, ['server', 'bind'], addressFault),
-      ...serverProxies(estate).flatMap((proxy) => serversOf(proxy).filter(isCheckedNowhere).map((server) => hit(proxy.file, server.line, `${server.name} has \`check\` and no port to check`))),
+      ...serverProxies(estate).flatMap((proxy) => serversOf(proxy).filter(isCheckedNowhere)).map((server) => hit(server.proxy.file, server.line, `${server.name} has \`check\` and no port to check`)),
     ],
   },
   {
@@ -127,11 +127,18 @@ export default rules;
 
 /** The admin socket takes the words of a bind line. */
 function withWrongParameters(estate: Estate): readonly Statement[] {
+  let sound: readonly string[] = [];
   return worded(estate, [...WITH_PARAMETERS, 'stats'], (wording) => {
     const { words, section } = wording;
+    // Most servers have the parameters of the one before.
+    const isServer = words[0] === 'server' && words[2]?.includes(':') === true;
+    if (isServer && words.length === sound.length && words.every((word, at) => at < 3 || word === sound[at]))
+      return false;
     if (words[0] === 'stats' && (words[1] !== 'socket' || section.keyword !== 'global')) return false;
     const { stranger, value } = parametersOf(wording);
-    return (stranger ?? value) !== undefined;
+    const isWrong = (stranger ?? value) !== undefined;
+    if (isServer && !isWrong) sound = words;
+    return isWrong;
   });
 }
 
@@ -195,7 +202,7 @@ function misfit(name: string, value: string, form: Form | undefined): string | u
 }
 
 function lineFault({ words, section }: Wording): Fault | undefined {
-  const [keyword = '', second = ''] = words;
+  const { 0: keyword = '', 1: second = '' } = words;
   const name = FIRST.has(keyword) || LONGEST.has(keyword) ? keyword : `${keyword} ${second}`;
   const index = name === keyword ? 1 : 2;
   const wrong = misfit(name, words[index] ?? '', FIRST.get(name));

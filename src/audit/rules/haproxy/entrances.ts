@@ -4,7 +4,7 @@
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import type { HaproxyLine } from '../../../formats/haproxy-cfg-read.ts';
 import { flatMapped } from '../../../lib/flat-mapped.ts';
-import { rememberedFor } from '../../../lib/remembered.ts';
+import { remembered, rememberedFor } from '../../../lib/remembered.ts';
 import type { AuditFile } from '../../estate.ts';
 import { iniOption, sectionPlace, unitName } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -104,13 +104,14 @@ function isAlwaysOn({ section }: Proxy): boolean {
 
 /** One address beside every address is no fault: the kernel prefers the exact one. */
 function samePorts(sockets: readonly Socket[]): readonly Hit[] {
-  const earlier = new Map<string, Socket[]>();
+  const earlierAt = remembered((_process: string) => remembered((_address: string) => new Map<number, Socket[]>()));
   const ranges = sockets.some(({ first, last }) => first !== last);
   return sockets.flatMap((socket) => {
     const { proxy, line, text, address, first, last } = socket;
     if (line.conditional || line.texts.some((word) => SHARED.includes(word))) return [];
     // Without ranges only those of one port need be compared.
-    const key = `${proxy.process}\0${address}\0${ranges ? '' : first}`;
+    const key = ranges ? 0 : first;
+    const earlier = earlierAt(proxy.process)(address);
     const same = earlier.get(key);
     if (same === undefined) {
       earlier.set(key, [socket]);

@@ -89,7 +89,8 @@ function inTests(
   judge: (fetch: string, values: readonly string[]) => string | undefined,
 ): readonly Hit[] {
   return wordFaults(estate, WITH_TESTS, ({ words }) => {
-    const tests = words[0] === 'acl' ? [words.slice(2)] : !words.includes('}') ? [] : words.flatMap((word, index) => /^!?\{$/.test(word) ? [words.slice(index + 1, Math.max(words.indexOf('}', index), 0))] : []); // prettier-ignore
+    if (words[0] !== 'acl' && !words.includes('}')) return undefined;
+    const tests = words[0] === 'acl' ? [words.slice(2)] : words.flatMap((word, index) => /^!?\{$/.test(word) ? [words.slice(index + 1, Math.max(words.indexOf('}', index), 0))] : []); // prettier-ignore
     const message = tests.map((test) => judge(test[0] ?? '', test.slice(1))).find((each) => each !== undefined);
     return message === undefined ? undefined : [0, message];
   });
@@ -114,7 +115,7 @@ function refusedWord({ words }: Wording): Fault | undefined {
   if (variable !== undefined) return [1, `${variable} has no scope: write txn.${variable}`];
   const open = words.findIndex((word) => /(?<!%)%\[[^\]]*$/.test(word));
   if (open > 0) return [open, '`%[` is not closed: a space ends the word'];
-  const code = words.slice(0, 2).includes('redirect') ? words.indexOf('code') + 1 : 0;
+  const code = words[0] === 'redirect' || words[1] === 'redirect' ? words.indexOf('code') + 1 : 0;
   return code > 0 && /^(?!30[12378])\d+$/.test(words[code] ?? '') ? [code, 'code takes 301, 302, 303, 307 or 308'] : undefined; // prettier-ignore
 }
 

@@ -1,7 +1,6 @@
 // HA: settings that work in pairs, of which one half is missing; and steps of a check that HAProxy refuses.
 // Manual: https://docs.haproxy.org/3.0/configuration.html
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
-import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { grouped } from '../../../lib/grouped.ts';
 import type { Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
@@ -19,6 +18,7 @@ import type { Fault, Wording } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
 import { effective, has, modeOf, parameter, proxies, serverProxies } from '../../views/proxies.ts';
 import type { Proxy, Server } from '../../views/proxies.ts';
+import { serversAt } from '../../views/servers.ts';
 
 const MANUAL = 'HAProxy configuration manual';
 const STEPS = /^(?:connect|send(?:-binary)?(?:-lf)?|expect|comment|disable-on-404|send-state|(?:un)?set-var.*)$/;
@@ -120,7 +120,7 @@ function checksNameless(server: Server): boolean {
 
 /** Of servers that are another section of the same file. */
 function halfProxied(estate: Estate): readonly Hit[] {
-  const local = flatMapped(serverProxies(estate), ({ servers }) => servers).filter(({ address }) => /^(?:127\.0\.0\.1$|localhost$|abns@|unix@|\/)/.test(address)); // prettier-ignore
+  const local = serversAt(estate, /^(?:127\.0\.0\.1$|localhost$|abns@|unix@|\/)/); // prettier-ignore
   if (local.length === 0) return [];
   const binds = proxies(estate, ['frontend', 'listen']).flatMap((proxy) => bindLines(proxy).map((line) => ({ proxy, line, words: texts(line) }))); // prettier-ignore
   const byPlace = grouped(

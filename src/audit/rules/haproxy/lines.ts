@@ -6,6 +6,7 @@ import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule, RuleResult } from '../../rule.ts';
+import { targetsIn } from '../../views/listeners.ts';
 import {
   effective,
   has,
@@ -220,7 +221,7 @@ function bindFaults({ file, section }: Proxy): readonly Hit[] {
     // `<Virtual IP>:80` of a guide: TY07 says what is wrong.
     // An address takes `${PORT}` without quotes too.
     if (target.startsWith('<') || /\$|^\[[^\]]*$|:(?:[xX*]+|PORT|port|<\w+>)$/.test(target)) return [];
-    if (target.split(',').some((address) => !hasPort(address)))
+    if (targetsIn(target).some((address) => !hasPort(address)))
       return [hit(file, line.words[1] ?? line, `${target} names no port`)];
     const fault = certificateFault(line);
     // It names the certificates for all listeners of its section.

@@ -38,7 +38,7 @@ const rules: readonly Rule[] = [
     explanation: 'HAProxy takes the line, and each word behind the flags as a value, letter for letter: requests go to the wrong backend, or get 503.',
     remediation: 'Write one comparison in each acl: flags first, then the values with spaces between them. Combine ACLs in the rule: `if A B`. For `*.example.org` write `hdr_end(host) -i .example.org`.',
     evaluate: (estate) => wordFaults(estate, ['acl', 'use_backend', 'use-server', 'redirect', 'http-request'], ({ words }) => {
-      const message = (words[0] === 'acl' ? [words.slice(2)] : braced(words)).map(misreading).find((each) => each !== undefined);
+      const message = words[0] === 'acl' ? misreading(words.slice(2)) : braced(words).map(misreading).find((each) => each !== undefined);
       return message === undefined ? undefined : [0, message];
     }),
   },

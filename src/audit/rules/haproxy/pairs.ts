@@ -4,7 +4,7 @@ import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import { CUT_OFF } from '../../balancer-fragments.ts';
 import type { Rule } from '../../rule.ts';
 import { firstOfEach, inForce, isShort, mention } from '../../views/haproxy-conditions.ts';
-import { faults, sectionsOf, statements, texts, worded } from '../../views/haproxy-statements.ts';
+import { faults, namedServers, sectionsOf, statements, texts, worded } from '../../views/haproxy-statements.ts';
 import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 import { milliseconds } from '../../views/proxies.ts';
 
@@ -62,7 +62,7 @@ const rules: readonly Rule[] = [
     title: 'A server that hosts many names is not told which is meant',
     explanation: 'HAProxy passes on the Host header of the client, and older releases send no name in TLS by themselves. Such a server answers 403 or 404, or ends the handshake: 503.',
     remediation: 'Write `http-request set-header Host NAME` in the backend, and `sni str(NAME) check-sni NAME` on the server line.',
-    evaluate: (estate) => faults(statements(estate, 'server'), (statement) => {
+    evaluate: (estate) => faults(namedServers(estate), (statement) => {
       const { words } = statement;
       if (!HOSTED.test(words[2] ?? '')) return undefined;
       const all = [...words, ...inForce(statement, 'default-server').flatMap(texts)];
@@ -123,7 +123,7 @@ const rules: readonly Rule[] = [
     title: 'The socket of a server lies outside of the chroot',
     explanation: 'HAProxy connects after it has changed its root, and looks for the path in there: the server counts as down.',
     remediation: 'Let the service make its socket inside the chroot and write the path from there; or take `abns@NAME` or a port of 127.0.0.1.',
-    evaluate: (estate) => faults(statements(estate, 'server'), ({ file, words }) => {
+    evaluate: (estate) => faults(namedServers(estate), ({ file, words }) => {
       const path = /^(?:unix@)?(\/(?:var|run|tmp)\/.*)/.exec(words[2] ?? '')?.[1];
       const root = path === undefined ? undefined : file.view(chrootOf);
       return root === undefined || root === '/' ? undefined : [2, `it is looked for as ${root}${path ?? ''}`];

@@ -31,6 +31,7 @@ import {
   serversOf,
 } from '../../views/proxies.ts';
 import type { Proxy, Server } from '../../views/proxies.ts';
+import { firstFault } from '../../views/servers.ts';
 
 const MANUAL = 'HAProxy configuration manual';
 const REFUSED = 'HAProxy refuses the file: after the next restart nothing behind it answers.';
@@ -175,11 +176,6 @@ function plainListeners(proxy: Proxy): readonly Hit[] {
     const plain = target.endsWith(':443') && !target.startsWith('quic') && modeOf(proxy) === 'http' && !rest.includes('accept-proxy'); // prettier-ignore
     return plain ? [hit(proxy.file, line, `${target} has no \`ssl crt\`, and mode http cannot read TLS`)] : [];
   });
-}
-
-function firstFault(proxy: Proxy, judge: (server: Server) => string | undefined): readonly Hit[] {
-  const server = serversOf(proxy).find((each) => judge(each) !== undefined);
-  return server === undefined ? [] : [hit(proxy.file, server.line, `${server.name} ${judge(server) ?? ''}`)];
 }
 
 function tlsFault(estate: Estate, server: Server): string | undefined {

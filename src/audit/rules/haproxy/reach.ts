@@ -3,7 +3,7 @@
 import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import type { Rule } from '../../rule.ts';
 import { firstOfEach, inForce, isShort, mention, portOf } from '../../views/haproxy-conditions.ts';
-import { faults, statements, texts, wordFaults, worded } from '../../views/haproxy-statements.ts';
+import { faults, namedServers, statements, texts, wordFaults, worded } from '../../views/haproxy-statements.ts';
 import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 import { lastCheck } from '../../views/proxies.ts';
 
@@ -64,7 +64,7 @@ const rules: readonly Rule[] = [
     title: 'A name that must be looked up while HAProxy runs',
     explanation: 'Without `resolvers` HAProxy asks once, at its start. When the address changes it keeps the old one, and users get 503 until a reload.',
     remediation: 'Add a section `resolvers dns` with `parse-resolv-conf`, and `resolvers dns resolve-prefer ipv4` on the server line.',
-    evaluate: (estate) => faults(statements(estate, 'server'), (statement) => {
+    evaluate: (estate) => faults(namedServers(estate), (statement) => {
       const { words } = statement;
       // In Kubernetes the address of a service stays; that of POD.SERVICE.NAMESPACE changes.
       const moving = /\.(?:(?:elb|rds|cache|es)(?:\.[\w-]+)?\.amazonaws\.com|cloudfront\.net|[\w-]+\.[\w-]+\.svc\.cluster\.local|service\.consul|dyndns\.org|duckdns\.org):\d+$/.test(words[2] ?? '');

@@ -22,6 +22,7 @@ import {
 } from '../../views/proxies.ts';
 import type { Server } from '../../views/proxies.ts';
 import { hasGlobal, sectionsOf } from '../../views/haproxy-statements.ts';
+import { serversAt } from '../../views/servers.ts';
 
 const MANUAL = 'HAProxy configuration manual';
 const HEADERS = 'http-request set-header, replace-header, del-header or replace-path';
@@ -96,12 +97,13 @@ const rules: readonly Rule[] = [
     title: 'Servers by names that only DNS knows',
     explanation: 'HAProxy does not start while one name cannot be resolved: after a power cut DNS often comes later, and with it the whole cloud.',
     remediation: 'Write addresses, put the names into /etc/hosts, or write `default-server init-addr last,libc,none` with a `resolvers` section.',
-    evaluate: (estate) => serverProxies(estate).flatMap((proxy) => flatMapped(serversOf(proxy), (server): readonly RuleResult[] => {
-      if (!/^(?!localhost$)[a-z][\w.-]*$/i.test(server.address) || server.line.words[2]?.expands === true || has(server, 'init-addr')) return [];
+    evaluate: (estate) => flatMapped(serversAt(estate, /^(?!localhost$)[a-z][\w.-]*$/i), (server): readonly RuleResult[] => {
+      const { proxy } = server;
+      if (expands(server.line, 2) || has(server, 'init-addr')) return [];
       const host = estate.hostOf(proxy.file);
       if (host.of('hosts').length === 0) return [{ missing: '/etc/hosts of the hosts with HAProxy: whether it starts without DNS' }];
       return addressesFor(host, server.address).length > 0 ? [] : [hit(proxy.file, server.line, `${server.address} is not in /etc/hosts`)];
-    })),
+    }),
   },
   {
     id: 'HA43', letter: 'C', effect: 'outage', source: 'HAProxy ssl_sock.c: "verify is enabled by default but no CA file specified"',

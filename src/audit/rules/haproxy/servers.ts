@@ -98,7 +98,7 @@ const rules: readonly Rule[] = [
     remediation: 'Write for example `inter 2s fastinter 500ms fall 2 rise 2`.',
     evaluate: (estate) => flatMapped(serverProxies(estate, 'inter', 'fastinter', 'fall'), (proxy) => {
       // With `observe` failed requests count as checks.
-      const slow = serversOf(proxy).filter((server) => has(server, 'check') && !has(server, 'observe')).find((server) => detection(server) > SLOW_DETECTION_MS);
+      const slow = serversOf(proxy).find((server) => has(server, 'check') && !has(server, 'observe') && detection(server) > SLOW_DETECTION_MS);
       return slow === undefined ? [] : [hit(proxy.file, slow.line, `${proxy.name}: a dead server is noticed after up to ${detection(slow) / 1000} s`)];
     }),
   },

@@ -8,6 +8,7 @@ import { faults, statements, texts } from '../../views/haproxy-statements.ts';
 import { bindLines, bindsOfProxy, boundPorts } from '../../views/listeners.ts';
 import { effective, entrances, has, isApi, isGalera, isRabbit, milliseconds, modeOf, serverProxies } from '../../views/proxies.ts'; // prettier-ignore
 import type { Proxy, Server } from '../../views/proxies.ts';
+import { firstFault } from '../../views/servers.ts';
 
 const MANUAL = 'HAProxy configuration manual';
 const TRIED = 'tried with HAProxy 3.0';
@@ -91,11 +92,6 @@ const rules: readonly Rule[] = [
 ]; // prettier-ignore
 
 export default rules;
-
-function firstFault(proxy: Proxy, judge: (server: Server) => string | undefined): readonly Hit[] {
-  const server = proxy.servers.find((each) => judge(each) !== undefined);
-  return server === undefined ? [] : [hit(proxy.file, server.line, `${server.name} ${judge(server) ?? ''}`)];
-}
 
 function expectsHeader(estate: Estate): boolean {
   return estate.hosts.some(({ files }) => files.some(({ text }) => /^[^#\n]{0,80}proxy[_-]?protocol/im.test(text)));

@@ -1,12 +1,12 @@
 // HA: certificates, ciphers, and words for TLS that do nothing where they stand.
 // Manual: https://docs.haproxy.org/3.0/configuration.html#5
-import { hit } from '../../rule.ts';
-import type { Hit, Rule } from '../../rule.ts';
+import type { Rule } from '../../rule.ts';
 import { faults, statements, texts, wordFaults } from '../../views/haproxy-statements.ts';
 import type { Fault, Statement, Wording } from '../../views/haproxy-statements.ts';
 import { bindLines } from '../../views/listeners.ts';
-import { entrances, has, modeOf, parameter, proxiesOnPorts, serverProxies } from '../../views/proxies.ts';
+import { entrances, has, isWritten, modeOf, parameter, proxiesOnPorts, serverProxies } from '../../views/proxies.ts';
 import type { Proxy, Server } from '../../views/proxies.ts';
+import { firstFault } from '../../views/servers.ts';
 
 const MANUAL = 'HAProxy configuration manual';
 const TRIED = 'tried with HAProxy 3.0';
@@ -20,7 +20,7 @@ const rules: readonly Rule[] = [
     title: 'By its name the file behind crt is not certificate and key',
     explanation: 'HAProxy wants both as PEM in one file, or the key beside it as NAME.key. Otherwise it does not start.',
     remediation: '`cat fullchain.pem privkey.pem > /etc/haproxy/site.pem; chmod 600 /etc/haproxy/site.pem`, also after each renewal, and name this file.',
-    evaluate: (estate) => wordFaults(estate, ['bind'], unfitFile),
+    evaluate: (estate) => isWritten(estate, 'crt', 'crt-list') ? wordFaults(estate, ['bind'], unfitFile) : [],
   },
   {
     id: 'HB03', letter: 'C', effect: 'outage', source: `HAProxy: "unable to set SSL cipher list", "unable to set TLS 1.3 cipher suites", "verify is enabled but no CA file specified"; ${TRIED}`,
@@ -60,11 +60,6 @@ const rules: readonly Rule[] = [
 ]; // prettier-ignore
 
 export default rules;
-
-function firstFault(proxy: Proxy, judge: (server: Server) => string | undefined): readonly Hit[] {
-  const server = proxy.servers.find((each) => judge(each) !== undefined);
-  return server === undefined ? [] : [hit(proxy.file, server.line, `${server.name} ${judge(server) ?? ''}`)];
-}
 
 function speaksTls({ text }: Proxy['file']): boolean {
   return /^[ \t]*bind\s[^\n#]*\sssl\s/m.test(text);

@@ -138,13 +138,14 @@ function notifyFaults(file: AuditFile<'keepalived'>, block: PlacedNode): readonl
 }
 
 function unfitAddress(text: string): string | undefined {
-  const [, address, length = '32'] = /^(\d{1,3}(?:\.\d{1,3}){3})(?:\/(\d\d?))?$/.exec(text) ?? [];
+  const { 1: address, 2: length = '32' } = /^(\d{1,3}(?:\.\d{1,3}){3})(?:\/(\d\d?))?$/.exec(text) ?? [];
   if (address === undefined || Number(length) > 32) return undefined;
   if (/^(?:127|22[4-9]|23\d)\./.test(address)) return 'is an address of loopback or multicast';
   if (Number(length) < 8) return 'claims most addresses of the Internet for this link';
   const size = 2 ** (32 - Number(length));
+  if (size <= 2) return undefined;
   const place = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0) % size;
-  if (size <= 2 || (place !== 0 && place !== size - 1)) return undefined;
+  if (place !== 0 && place !== size - 1) return undefined;
   return place === 0 ? 'is the address of the network' : 'is the address for broadcasts';
 }
 

@@ -68,8 +68,9 @@ const rules: readonly Rule[] = [
       const owners = new Map<string, VrrpInstance>();
       return vrrpInstances(estate).flatMap((instance) => {
         const id = setting(instance.node, 'virtual_router_id');
-        const shared = addressesOf(instance).map((address) => owners.get(address)).find((owner) => owner !== undefined);
-        for (const address of addressesOf(instance)) if (!owners.has(address)) owners.set(address, instance);
+        const addresses = addressesOf(instance);
+        const shared = addresses.map((address) => owners.get(address)).find((owner) => owner !== undefined);
+        for (const address of addresses) if (!owners.has(address)) owners.set(address, instance);
         const other = setting(shared?.node, 'virtual_router_id');
         return id === undefined || other === undefined || shared === undefined || (shared.file === instance.file && shared.name !== instance.name) || other.words[1] === id.words[1] ? [] : [hit(instance.file, id, `router id ${id.words[1] ?? ''} here, ${other.words[1] ?? ''} ${shared.file === instance.file ? `on line ${other.line}` : `in ${shared.file.path}`}, for the same address`)];
       });

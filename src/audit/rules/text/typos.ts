@@ -99,12 +99,13 @@ function addressWords(file: AuditFile): readonly Word[] {
     case 'haproxy':
       return haproxyAddresses(file as AuditFile<'haproxy'>);
     case 'keepalived':
-      return flatMapped(blocks((file as AuditFile<'keepalived'>).document.nodes), ({ keyword: name, block = [] }) => [
-        ...(/^(?:unicast_peer|virtual_ipaddress(?:_excluded)?)$/.test(name) ? block : []).map((node) =>
-          wordOf(node, 0),
-        ),
-        ...block.filter(({ words }) => words[0] === 'unicast_src_ip').map((node) => wordOf(node, 1)),
-      ]);
+      return flatMapped(blocks((file as AuditFile<'keepalived'>).document.nodes), ({ keyword: name, block = [] }) => {
+        const isList = /^(?:unicast_peer|virtual_ipaddress(?:_excluded)?)$/.test(name);
+        return flatMapped(block, (node) => {
+          const at = node.keyword === 'unicast_src_ip' ? 1 : 0;
+          return (isList || at > 0) && isNearlyAddress(node.words[at] ?? '') ? [wordOf(node, at)] : [];
+        });
+      });
     case 'corosync':
       return ['nodelist.node', 'totem.interface'].flatMap((path) =>
         sectionsAt((file as AuditFile<'corosync'>).document.nodes, path)
