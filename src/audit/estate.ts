@@ -285,8 +285,16 @@ export function sectionPlace(document: SectionedDocument, section: string) {
 }
 
 export function lineOf(file: AuditFile, line: number): string {
-  const text = file.view(textLinesOf)[line - 1] ?? '';
+  const breaks = file.view(lineBreaks);
+  const text = file.text.slice((breaks[line - 1] ?? Infinity) + 1, breaks[line]);
   return text.endsWith('\r') ? text.slice(0, -1) : text;
+}
+
+/** The offset of the one before each line. */
+function lineBreaks({ text }: AuditFile): readonly number[] {
+  const breaks = [-1];
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) breaks.push(at);
+  return breaks;
 }
 
 /** For `file.view`. */

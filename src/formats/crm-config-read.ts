@@ -4,7 +4,9 @@
 // Never throws. Manual: crm(8)
 import { flatMapped } from '../lib/flat-mapped.ts';
 import { grouped } from '../lib/grouped.ts';
+import { remembered } from '../lib/remembered.ts';
 import type { Option, Parsed, Place } from './document.ts';
+import { keptWords } from './kept-words.ts';
 import { ruleOf, scoreOf, withTemplate } from './pacemaker-document.ts';
 import type {
   PacemakerClone,
@@ -14,7 +16,7 @@ import type {
   PacemakerNode,
   PacemakerResource,
 } from './pacemaker-document.ts';
-import { Problems, textLines } from './text-lines.ts';
+import { Problems, eachLine } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
 interface Word extends Place {
@@ -31,6 +33,11 @@ interface Part extends Place {
   readonly keyword: string;
   name: string;
   readonly options: Option[];
+}
+
+interface Known {
+  readonly parents: ReadonlyMap<string, Statement>;
+  readonly agents: (written: string) => string;
 }
 
 const OF_DATES = /^(?:start|end|hours|monthdays|weekdays|yeardays|months|weeks|years|weekyears|moon)=/;
@@ -60,12 +67,13 @@ export function isCrmConfig(text: string): boolean {
 
 export function parseCrmConfig(text: string, file: string): Parsed<PacemakerDocument> {
   const problems = new Problems();
-  const all = statementsIn(textLines(text, problems));
+  const all = statementsIn(eachLine(text, problems));
   const byKeyword = grouped(all, ({ keyword }) => keyword);
   const of = (keyword: string) => byKeyword.get(keyword) ?? [];
-  const parents = parentsIn(all);
+  const kept = keptWords();
+  const known = { parents: parentsIn(all), agents: remembered((written: string) => kept(agentOf(written))) };
   const templates = new Map(
-    of('rsc_template').map((each) => [`@${each.words[0]?.text ?? ''}`, resourceOf(each, parents)]),
+    of('rsc_template').map((each) => [`@${each.words[0]?.text ?? ''}`, resourceOf(each, known)]),
   );
   const containers = all.filter(({ keyword }) => CONTAINERS.test(keyword)).flatMap(containerOf);
   const defaults = of('rsc_defaults').flatMap(({ words }) => words.flatMap(optionOf));
@@ -77,7 +85,7 @@ export function parseCrmConfig(text: string, file: string): Parsed<PacemakerDocu
       nodes: of('node').flatMap(nodeOf),
       properties: of('property').flatMap(({ words }) => words.flatMap(optionOf)),
       resources: of('primitive').map((each) =>
-        withTemplate(resourceOf(each, parents), templates.get(each.words[1]?.text ?? '')),
+        withTemplate(resourceOf(each, known), templates.get(each.words[1]?.text ?? '')),
       ),
       constraints: flatMapped(all, constraintOf),
       ...(containers.length === 0 ? {} : { containers }),
@@ -87,7 +95,7 @@ export function parseCrmConfig(text: string, file: string): Parsed<PacemakerDocu
   };
 }
 
-function statementsIn(lines: readonly TextLine[]): readonly Statement[] {
+function statementsIn(lines: Iterable<TextLine>): readonly Statement[] {
   const statements: Statement[] = [];
   let goesOn = false;
   for (const line of lines) {
@@ -138,7 +146,7 @@ function nodeOf({ words }: Statement): readonly PacemakerNode[] {
   return [{ name: name.text.replace(/:\w+$/, ''), attributes: optionsOf(partsIn(words), 'attributes'), ...at(name) }];
 }
 
-function resourceOf(statement: Statement, parents: ReadonlyMap<string, Statement>): PacemakerResource {
+function resourceOf(statement: Statement, { parents, agents }: Known): PacemakerResource {
   const id = statement.words[0]?.text ?? '';
   const parts = partsIn(statement.words.slice(2));
   const parent = parents.get(id);
@@ -148,7 +156,7 @@ function resourceOf(statement: Statement, parents: ReadonlyMap<string, Statement
     id,
     line: statement.line,
     column: statement.column,
-    agent: agentOf(statement.words[1]?.text ?? ''),
+    agent: agents(statement.words[1]?.text ?? ''),
     attributes: optionsOf(parts, 'params'),
     meta: optionsOf(parts, 'meta'),
     operations: parts

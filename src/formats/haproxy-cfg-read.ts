@@ -9,7 +9,7 @@ import type { Parsed, Place } from './document.ts';
 import type { HaproxySection } from './haproxy-cfg-write.ts';
 import { plainWords, splitHaproxyLine } from './haproxy-words.ts';
 import { isLikeKeyword, keptWords } from './kept-words.ts';
-import { Problems, placeIn, textLines } from './text-lines.ts';
+import { Problems, eachLine, placeIn } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
 export interface HaproxyPlacedWord extends Place {
@@ -85,10 +85,9 @@ export function parseHaproxyCfg(text: string, file: string): Parsed<HaproxyDocum
     originals: new Map(),
     conditions: [],
   };
-  const lines = textLines(text, problems);
-  for (const line of lines) readLine(state, line);
+  let last: TextLine | undefined;
+  for (last of eachLine(text, problems)) readLine(state, last);
   for (const { place } of state.conditions) problems.add(place, 'this .if has no .endif');
-  const last = lines.at(-1);
   if (last !== undefined && last.text !== '') {
     problems.add(placeIn(last, last.text.length), 'no line break at the end: HAProxy takes the file for truncated');
   }
@@ -294,9 +293,9 @@ export function basesOf(
   section: HaproxyReadSection,
   inherited: ReturnType<typeof inheritance>,
 ): readonly HaproxyReadSection[] {
-  const bases: HaproxyReadSection[] = [];
+  let bases: readonly HaproxyReadSection[] = [];
   for (let base = inherited.get(section); base !== undefined && bases.length < MOST_BASES; base = inherited.get(base))
-    bases.push(base);
+    bases = bases.length === 0 ? [base] : [...bases, base];
   return bases;
 }
 

@@ -9,7 +9,7 @@ import { substitute } from './keepalived-substitute.ts';
 import { splitKeepalivedLine } from './keepalived-words.ts';
 import type { KeepalivedToken, KeepalivedTokens } from './keepalived-words.ts';
 import { isLikeKeyword, keptWords } from './kept-words.ts';
-import { Problems, placeIn, textLines, trimmedPart } from './text-lines.ts';
+import { Problems, eachLine, placeIn, trimmedPart } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
 export interface PlacedNode extends KeepalivedNode, Place {
@@ -93,7 +93,7 @@ export function parseKeepalivedConf(text: string, file: string): Parsed<Keepaliv
     tooDeep: 0,
     continued: undefined,
   };
-  for (const line of textLines(text, problems)) readLine(state, line);
+  for (const line of eachLine(text, problems)) readLine(state, line);
   endDefinition(state);
   flush(state);
   state.tooDeep = 0;

@@ -8,7 +8,7 @@
 // Manual: https://mariadb.com/kb/en/configuring-mariadb-with-option-files/
 import type { Option, Parsed, Place, SectionedDocument } from './document.ts';
 import { mariadbName } from './overrides.ts';
-import { Problems, placeIn, textLines, trimmedPart } from './text-lines.ts';
+import { Problems, eachLine, placeIn, trimmedPart } from './text-lines.ts';
 import type { Part, TextLine } from './text-lines.ts';
 
 export interface MyCnfInclude extends Place {
@@ -51,7 +51,7 @@ export function parseMyCnf(text: string, file: string): Parsed<MyCnfDocument> {
   const named = file.endsWith('.cnf');
   const excerpt = !(named && /^[ \t\uFEFF]*\[/m.test(text)) && SERVER_OPTION.test(text);
   const state: State = { problems, sections: [], includes: [], excerpt, named };
-  for (const line of textLines(text, problems)) readLine(state, line);
+  for (const line of eachLine(text, problems)) readLine(state, line);
   return { document: { file, sections: state.sections, includes: state.includes }, problems: problems.sorted() };
 }
 

@@ -5,7 +5,7 @@
 // comment ends a value. oslo.config refuses a whole file for one bad line; this reader reports it and goes on.
 // Manual: https://docs.openstack.org/oslo.config/latest/configuration/format.html
 import type { Option, Parsed, Place, Section, SectionedDocument } from './document.ts';
-import { Problems, placeIn, textLines, trimmedBy } from './text-lines.ts';
+import { Problems, eachLine, placeIn, trimmedBy } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
 
 interface OpenSection extends Place {
@@ -28,7 +28,7 @@ interface State {
 export function parseIni(text: string, file: string): Parsed<SectionedDocument> {
   const problems = new Problems();
   const state: State = { problems, sections: [], option: undefined };
-  for (const line of textLines(text, problems)) readLine(state, line);
+  for (const line of eachLine(text, problems)) readLine(state, line);
   endOption(state);
   const sections: readonly Section[] = state.sections;
   return { document: { file, sections }, problems: problems.sorted() };

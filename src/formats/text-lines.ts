@@ -30,20 +30,25 @@ export class Problems {
 }
 
 export function textLines(text: string, problems: Problems): readonly TextLine[] {
-  const marked = text.startsWith('\uFEFF');
+  return [...eachLine(text, problems)];
+}
+
+/** One after the other, so that a long file is not in memory twice. */
+export function* eachLine(written: string, problems: Problems): Generator<TextLine> {
+  const marked = written.startsWith('\uFEFF');
   if (marked) problems.add({ line: 1, column: 1 }, 'a byte order mark, which most programs take as text');
+  const text = marked ? written.slice(1) : written;
+  const nul = text.indexOf('\0');
+  if (nul >= 0) problems.add(placeAt(text, nul), 'a NUL byte: programs stop reading the line or the file here');
   const hasReturns = text.includes('\r');
-  const lines = (marked ? text.slice(1) : text)
-    .split('\n')
-    .map((line, index) => ({ text: hasReturns && line.endsWith('\r') ? line.slice(0, -1) : line, number: index + 1 }));
-  if (text.includes('\0'))
-    reportFirst(
-      lines,
-      { find: '\0', message: 'a NUL byte: programs stop reading the line or the file here' },
-      problems,
-    );
-  if (hasReturns) reportFirst(lines, { find: '\r', message: 'a carriage return in the middle of a line' }, problems);
-  return lines;
+  const lone = hasReturns ? text.search(/\r[^\n]/) : -1;
+  if (lone >= 0) problems.add(placeAt(text, lone), 'a carriage return in the middle of a line');
+  for (let start = 0, number = 1; start <= text.length; number++) {
+    const found = text.indexOf('\n', start);
+    const end = found < 0 ? text.length : found;
+    yield { text: text.slice(start, hasReturns && text[end - 1] === '\r' ? end - 1 : end), number };
+    start = end + 1;
+  }
 }
 
 /** The place of a character of a line, given its offset from 0. */
@@ -85,11 +90,7 @@ function isAsciiSpace(character: string): boolean {
   return character === ' ' || (character >= '\t' && character <= '\r');
 }
 
-function reportFirst(
-  lines: readonly TextLine[],
-  what: { readonly find: string; readonly message: string },
-  problems: Problems,
-): void {
-  const line = lines.find(({ text }) => text.includes(what.find));
-  if (line !== undefined) problems.add(placeIn(line, line.text.indexOf(what.find)), what.message);
+function placeAt(text: string, offset: number): Place {
+  const before = text.slice(0, offset);
+  return { line: before.split('\n').length, column: offset - before.lastIndexOf('\n') };
 }

@@ -70,7 +70,12 @@ export function editDistance(a: string, b: string, most = Infinity): number {
     const row = (i % 3) * width;
     const previous = ((i + 2) % 3) * width;
     let least = (rows[row] = i);
-    for (let j = 1; j < width; j++) {
+    // Further from the diagonal all costs more than `most`.
+    const from = Math.max(1, i - most);
+    const to = Math.min(b.length, i + most);
+    if (from > 1) rows[row + from - 1] = most + 1;
+    if (to < b.length) rows[row + to + 1] = most + 1;
+    for (let j = from; j <= to; j++) {
       const substituted = at(rows, previous + j - 1) + (a[i - 1] === b[j - 1] ? 0 : 1);
       let cost = Math.min(at(rows, previous + j) + 1, at(rows, row + j - 1) + 1, substituted);
       const swapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];

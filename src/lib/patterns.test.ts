@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 
 import { cases } from '../../test/support/cases.ts';
-import { beginningOf, firstMatching } from './patterns.ts';
+import { beginningOf, firstFound, firstMatching } from './patterns.ts';
 
 it.each([
   [/^log\.(?:file|dir)/, 'log'],
@@ -25,5 +25,30 @@ it('finds the row that trying all of them finds', () => {
       expect(rows.filter((row) => row.test(each) && !each.startsWith(beginningOf(row)))).toEqual([]);
     }),
     { numRuns: cases(5000) },
+  );
+});
+
+it('finds in a long text what trying each pattern finds', () => {
+  const pattern = fc.constantFrom(
+    /^ab/m,
+    /^b|^ca$/m,
+    /^cc|ba/m,
+    /^((a|b)c)|bb/m,
+    /^AA/im,
+    /^(c)\1a/m,
+    /^(b)c/m,
+    /^[|(]|ac/m,
+    /^a/,
+  );
+  fc.assert(
+    fc.property(
+      fc.array(pattern, { maxLength: 30, size: 'max' }),
+      fc.stringMatching(/^[abc\n]{0,6}$/),
+      (patterns, end) => {
+        const text = `${'x\n'.repeat(50_000)}${end}`;
+        const rows = patterns.map((each, at) => [each, at] as const);
+        expect(firstFound(rows, text)).toBe(rows.find(([each]) => each.test(text))?.[1]);
+      },
+    ),
   );
 });

@@ -13,12 +13,13 @@ const KINDS: ReadonlySet<string> = new Set('ceph clouds dashboard devstack env e
 const SETTING = /^([ \t]{0,40}(?:export )?)([A-Za-z][\w.-]{0,80}(?: [a-z_]{1,30}){0,4}) {0,40}[=:]/;
 const LONGEST = 2000;
 
-/** For `file.view`. */
-export function valueLines(file: AuditFile): readonly ValueLine[] {
-  if (!KINDS.has(file.kind)) return [];
+/** Those in which `sign` is found; it has no anchors. */
+export function valueLines(file: AuditFile, sign: RegExp): readonly ValueLine[] {
+  if (!KINDS.has(file.kind) || !sign.test(file.text)) return [];
   return file
     .view(textLinesOf)
     .map((line, index) => {
+      if (!sign.test(line)) return undefined;
       const { 0: head, 1: indent = '', 2: key = '' } = SETTING.exec(line) ?? [];
       if (head === undefined || line.length > LONGEST) return undefined;
       const value = line.slice(head.length).replace(/\s#.*/s, '');

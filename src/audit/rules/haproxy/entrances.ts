@@ -153,5 +153,5 @@ function tellsOfTls({ section, defaults }: Proxy): boolean {
 const tellsHeirs = rememberedFor(({ lines }: Proxy['section']) => lines.some(namesScheme));
 
 function namesScheme({ keyword, texts }: HaproxyLine): boolean {
-  return keyword !== 'server' && texts.some((text) => /x-forwarded-proto|^forwarded$/i.test(text)); // prettier-ignore
+  return keyword !== 'server' && texts.some((text) => text.length >= 'forwarded'.length && /x-forwarded-proto|^forwarded$/i.test(text)); // prettier-ignore
 }

@@ -94,7 +94,7 @@ function keywordsOf(table: ReadonlyMap<string, unknown>): ReadonlySet<string> {
 }
 
 function countFault({ words, section }: Wording): Fault | undefined {
-  const usage = USAGE.get(words[0] ?? '') ?? USAGE.get(words.slice(0, 2).join(' '));
+  const usage = USAGE.get(words[0] ?? '') ?? USAGE.get(`${words[0] ?? ''} ${words[1] ?? ''}`);
   // `user` and `group` below global: HA53 tells of the place.
   if (usage === undefined || (/^(?:user|group) /.test(usage) && section.keyword !== 'global')) return undefined;
   const { least, most, form } = wordsOfUsage(usage);
@@ -112,7 +112,7 @@ const wordsOfUsage = remembered((usage: string) => {
 });
 
 function wordFault({ words, section }: Wording): Fault | undefined {
-  const [keyword = '', second = ''] = words;
+  const { 0: keyword = '', 1: second = '' } = words;
   const isGlobal = section.keyword === 'global';
   const seconds = SECOND.get(isGlobal ? `global ${keyword}` : keyword)?.split(' ');
   if (seconds?.includes(second) === false) return secondFault(words, { seconds, isGlobal });
@@ -192,7 +192,7 @@ function smallFault({ section, words, line }: Statement): Fault | undefined {
 }
 
 function misread({ words }: Wording): Fault | undefined {
-  const [keyword = '', second = ''] = words;
+  const { 0: keyword = '', 1: second = '' } = words;
   const last = words.length - 1;
   if (keyword === 'cookie') return COOKIE_MODE.test(second) ? [1, `\`${second}\` is taken for the name of the cookie, and none is set: write \`cookie SERVERID ${second}\``] : undefined;
   if (keyword === 'retries') return /^[a-z]+$/.test(second) ? [1, `\`${second}\` counts as 0: write a number`] : undefined;

@@ -61,7 +61,7 @@ const rules: readonly Rule[] = [
     title: 'A request is rewritten before the backend is chosen by it',
     explanation: 'An ACL is computed anew at each use, and http-request runs before use_backend. If the new value no longer fits, the request goes to the default backend.',
     remediation: 'Move the rewriting rule into the backend.',
-    evaluate: (estate) => proxies(estate, ['frontend', 'listen'], 'http-request').flatMap(rewritten),
+    evaluate: (estate) => proxies(estate, ['frontend', 'listen'], 'use_backend').flatMap(rewritten),
   },
 ]; // prettier-ignore
 
@@ -131,14 +131,17 @@ function portless(proxy: Proxy): readonly Hit[] {
   const ports = binds.map((words) => words.includes('accept-proxy') ? undefined : /^(?!127\.|localhost)[^,]*:(\d+)$/.exec(words[1] ?? '')?.[1]); // prettier-ignore
   if (ports.length === 0 || ports.some((port) => port === undefined || port === '80' || port === '443')) return [];
   if (linesOf(proxy.section, 'http-request').some((line) => changes(texts(line)) === 'host')) return [];
-  const tests = flatMapped(proxy.section.lines, (line) => {
-    const all = line.keyword === 'acl' ? [texts(line).slice(2)] : braced(texts(line));
-    return flatMapped(all.map(testOf), (test) => (test?.subject === 'host' ? [{ line, test }] : []));
-  });
-  const bare = tests.every(({ test }) => isPlain(test) && /^(?:str|end)$/.test(test.method) && !test.values.join().includes(':')); // prettier-ignore
-  return (bare ? tests.slice(0, 1) : []).map(({ line, test }) =>
-    hit(proxy.file, line, `clients of this port send ${test.values[0] ?? ''}:${ports[0] ?? ''}`),
-  );
+  let first: Hit | undefined;
+  for (const line of proxy.section.lines) {
+    for (const words of line.keyword === 'acl' ? [texts(line).slice(2)] : braced(texts(line))) {
+      const test = testOf(words);
+      if (test?.subject !== 'host') continue;
+      if (!isPlain(test) || !/^(?:str|end)$/.test(test.method) || test.values.some((value) => value.includes(':')))
+        return [];
+      first ??= hit(proxy.file, line, `clients of this port send ${test.values[0] ?? ''}:${ports[0] ?? ''}`);
+    }
+  }
+  return first === undefined ? [] : [first];
 }
 
 /** The terms of a condition that all must hold, each with its alternatives; nothing for `or`, `unless` and `!`. */

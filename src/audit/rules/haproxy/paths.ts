@@ -23,6 +23,7 @@ import {
   effective,
   entrances,
   has,
+  isWritten,
   modeOf,
   parameter,
   proxies,
@@ -147,10 +148,11 @@ function lostReference({ file, section, words }: Statement): Fault | undefined {
 function deadEnds(estate: Estate): readonly Hit[] {
   const all = proxies(estate, ['frontend', 'listen', 'backend']).filter(({ file }) => standsAlone(estate, file));
   const named = new Set(statements(estate, 'default_backend', 'use_backend').map(({ words }) => words[1]));
+  const answers = ANSWERS.filter((keyword) => isWritten(estate, keyword));
   const computed = [...named].some((name) => name?.includes('%[') === true);
   return all.flatMap((proxy) => {
     const { file, section, name } = proxy;
-    const leads = ANSWERS.some((keyword) => (keyword === 'errorfile' ? linesOf(section, keyword) : effective(proxy, keyword)).length > 0); // prettier-ignore
+    const leads = answers.some((keyword) => (keyword === 'errorfile' ? linesOf(section, keyword) : effective(proxy, keyword)).length > 0); // prettier-ignore
     if (section.keyword === 'backend') return leads || !named.has(name) ? [] : [hit(file, section, `${name} has no server`)]; // prettier-ignore
     // An address in the first line is HA29.
     if (

@@ -83,7 +83,7 @@ const rules: readonly Rule[] = [
     explanation: 'In mode http HAProxy speaks HTTP/1.1 to a server unless it is told otherwise. A server of gRPC takes HTTP/2 only: 502.',
     remediation: 'Add `proto h2` to the server line, or `alpn h2` with `ssl`.',
     evaluate: (estate) => faults(statements(estate, 'server'), (statement) => {
-      if (!/:50051$/.test(statement.words[2] ?? '') && !/grpc(?![_-]?(?:web|gateway|gw))/i.test(statement.section.name ?? '')) return undefined;
+      if (statement.words[2]?.endsWith(':50051') !== true && !/grpc(?![_-]?(?:web|gateway|gw))/i.test(statement.section.name ?? '')) return undefined;
       const all = [...statement.words, ...inForce(statement, 'default-server').flatMap(texts)];
       return inForce(statement, 'mode').at(-1)?.texts[1] !== 'http' || all.includes('proto') || all.includes('alpn') ? undefined : [0, `${statement.words[1] ?? ''} has neither \`proto h2\` nor \`alpn h2\``];
     }),

@@ -106,7 +106,7 @@ function portsOf(estate: Estate, proxy: Proxy): readonly number[] {
 function foreignPort(estate: Estate, { proxy, port = 0, words }: Server): string | undefined {
   if (!JUDGED_PORTS.has(port) && !(port === 80 && boundPorts(estate).has(443))) return undefined;
   const ports = portsOf(estate, proxy);
-  const [front = 0] = ports;
+  const front = ports[0] ?? 0;
   if (front === port || ports.some((each) => each !== front)) return undefined;
   const fronts = entrances(estate, proxy);
   // A frontend that chooses may well send to other services.
@@ -129,10 +129,10 @@ function oddPort({ file, servers }: Proxy): readonly Hit[] {
 
 function vainCheck(proxy: Proxy): readonly Hit[] {
   const { file, section } = proxy;
-  const [option] = linesOf(section, 'option', 'httpchk');
+  const option = linesOf(section, 'option', 'httpchk')[0];
   const unended = linesOf(section, 'tcp-check', 'send').filter(({ words }, _, all) => all.length === 1 && /^(?:PING|info replication)$/i.test(words[2]?.text ?? '')); // prettier-ignore
   if (option === undefined) return unended.map((line) => hit(file, line, 'without \\r\\n the server waits for the end of the line')); // prettier-ignore
-  const [, , method = '', path = ''] = texts(option);
+  const { 2: method = '', 3: path = '' } = option.texts;
   if (method.startsWith('/') && /^(?:GET|HEAD|OPTIONS)$/.test(path)) return [hit(file, option, 'the method stands before the path')]; // prettier-ignore
   const steps = linesOf(section, 'http-check');
   if (steps.length === 0) return [];

@@ -14,6 +14,8 @@ const CIPHERS = ['ssl-default-bind-ciphers', 'ssl-default-bind-ciphersuites', 's
 /** They begin in clear and agree on TLS afterwards. */
 const OWN_TLS: Readonly<Record<number, string>> = { 3306: 'MySQL', 5432: 'PostgreSQL' };
 
+const NEED_TLS: ReadonlySet<string> = new Set(['ca-file', 'sni', 'verifyhost', 'crt']);
+
 const rules: readonly Rule[] = [
   {
     id: 'HB02', letter: 'H', effect: 'outage', source: `${MANUAL}: crt, crt-list, ssl-load-extra-files; ${TRIED}`,
@@ -110,6 +112,6 @@ function halfTls(server: Server): string | undefined {
   if (modeOf(proxy) !== 'http' || port === 443 || elsewhere) return undefined;
   if (has(server, 'check-ssl')) return 'is checked with TLS, and gets requests without: it has no `ssl`';
   if (port === 6443 || port === 8443) return `gets plain HTTP at port ${port}, which mostly speaks TLS: it has no \`ssl\``; // prettier-ignore
-  const word = texts(line).find((each) => /^(?:ca-file|sni|verifyhost|crt)$/.test(each) || (each === 'verify' && String(port).endsWith('443'))); // prettier-ignore
+  const word = texts(line).find((each) => NEED_TLS.has(each) || (each === 'verify' && String(port).endsWith('443'))); // prettier-ignore
   return word === undefined ? undefined : `has \`${word}\` and no \`ssl\``;
 }

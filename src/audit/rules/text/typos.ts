@@ -128,14 +128,16 @@ function addressWords(file: AuditFile): readonly Word[] {
     case 'pacemaker': {
       const all = flatMapped((file as AuditFile<'pacemaker'>).document.resources, ({ attributes }) => attributes);
       const own = all.filter(({ key }) => /^(?:ip|ipaddr|host_list)$/.test(key));
-      return flatMapped(own, ({ value, valueAt }) => value.split(' ').map((text) => wordAt(text, valueAt)));
+      return flatMapped(own, ({ value, valueAt }) =>
+        (value.includes(' ') ? value.split(' ') : [value]).filter(isNearlyAddress).map((text) => wordAt(text, valueAt)),
+      );
     }
     case 'memcached':
       return (file as AuditFile<'memcached'>).document.options
         .filter(({ key }) => /^-*(?:l|listen)$/.test(key))
         .flatMap(({ value, valueAt }) => membersIn(value).map((text) => wordAt(text, valueAt)));
     default:
-      return /\d\.+\d/.test(file.text) ? flatMapped(file.view(valueLines), addressesIn) : [];
+      return flatMapped(valueLines(file, /\d\.+\d/), addressesIn);
   }
 }
 

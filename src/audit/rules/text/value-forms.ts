@@ -66,7 +66,7 @@ const rules: readonly Rule[] = [
     remediation: 'Remove the space.',
     evaluate: (estate) => [
       ...[...estate.of('libvirtXml'), ...estate.of('pacemaker')].filter(({ text }) => /^\s*</.test(text)).flatMap(paddedAttributes),
-      ...estate.files.flatMap((file) => file.view(valueLines).filter(({ key, value }) => PADDED_VALUE.test(value) && !/OPT|ARG|FLAGS|prefix|format|pass|extra/i.test(key)).map((each) => hit(file, each, `${each.key} has a space inside its quotes`))),
+      ...estate.files.flatMap((file) => valueLines(file, /["']/).filter(({ key, value }) => PADDED_VALUE.test(value) && !/OPT|ARG|FLAGS|prefix|format|pass|extra/i.test(key)).map((each) => hit(file, each, `${each.key} has a space inside its quotes`))),
     ],
   },
   {
@@ -87,7 +87,7 @@ const rules: readonly Rule[] = [
 export default rules;
 
 function malformedUrls(file: AuditFile): readonly Hit[] {
-  return flatMapped(file.view(valueLines), (each) => {
+  return flatMapped(valueLines(file, /[/\\]/), (each) => {
     const { key, value } = each;
     if (!/[/\\]/.test(value)) return [];
     const isTooHigh = [...value.matchAll(PORTS)].some(([, port]) => Number(port) > MOST_PORT);
