@@ -35,6 +35,9 @@ const SECTIONS = {
     [1, 2, 3]
       .map((host) => `  server controller${host} 192.168.100.1${host}:${10_000 + at} check inter 9000 rise 2 fall 5\n`)
       .join(''),
+  // One section: what a rule asks for each server must not read it again.
+  'haproxy-galera.cfg': (at) =>
+    `${at === 0 ? 'listen galera\n bind :3306\n option mysql-check user h\n' : ''} option tcpka\n server s${at} 10.0.${at >> 8}.${at & 255}:3306 check\n`,
   'keepalived.conf': (at) =>
     `vrrp_instance v${at} {\n interface eth${at >> 7}\n state MASTER\n virtual_router_id ${(at % 255) + 1}\n priority 100\n nopreempt\n virtual_ipaddress {\n  10.${at >> 16}.${(at >> 8) & 255}.${at & 255}\n }\n}\n`,
   'haproxy-routes.cfg': (at) =>

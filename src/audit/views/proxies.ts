@@ -234,17 +234,15 @@ export function isKindOfCheck({ keyword, texts }: HaproxyLine): boolean {
 
 /** A proxy has one kind of check: the last one that is written. */
 export function checkOf({ section, bases }: Proxy): HaproxyLine | undefined {
-  return findCheck(section) ?? bases.map(lastCheck).find((line) => line !== undefined);
+  return lastCheck(section) ?? bases.map(lastCheck).find((line) => line !== undefined);
 }
 
-/** Thousands of proxies may ask one defaults section. */
-export const lastCheck = rememberedFor(findCheck);
-
-function findCheck(section: HaproxyReadSection): HaproxyLine | undefined {
-  return linesOf(section, 'option').findLast(({ texts, modifier }) =>
+/** Thousands of proxies may ask one defaults section, and thousands of servers one proxy. */
+export const lastCheck = rememberedFor((section: HaproxyReadSection) =>
+  linesOf(section, 'option').findLast(({ texts, modifier }) =>
     CHECKS.includes(texts[modifier === undefined ? 1 : 2] ?? ''),
-  );
-}
+  ),
+);
 
 export function serversOf(proxy: Proxy): readonly Server[] {
   return proxy.servers;
