@@ -246,7 +246,7 @@ async function rendered(call: Call<AuditFlags>, report: AuditReport, options: Pr
   }
   const { sarifText, junitText, htmlText } = await import('../audit/output/documents.ts');
   if (format === 'sarif') return sarifText(report, options.rules, await world.version());
-  return format === 'junit' ? junitText(report) : htmlText(report);
+  return format === 'junit' ? junitText(report) : htmlText(report, messages);
 }
 
 async function explain({ flags, world }: Call<AuditFlags>, rules: readonly Rule[], id: string): Promise<number> {

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
+import { proseMarkup } from '../lib/markup.ts';
 import { fakeWorld } from './fake-world.ts';
 import { runCli } from './run.ts';
 
@@ -20,6 +21,10 @@ const FILES: Readonly<Record<string, string>> = {
   journal:
     '__CURSOR=s=1\n__REALTIME_TIMESTAMP=1795262584000000\n_HOSTNAME=ctl1\nSYSLOG_IDENTIFIER=kernel\nPRIORITY=3\nMESSAGE=Out of memory: Killed process 4711 (mariadbd) total-vm:1kB\n\n',
   'packed/logs.zip': 'PK\u0003\u0004',
+  'odd.log': '21.XI.2026T12:03:04 <script>begun\n',
+  'unknown.log': '2026-11-21 12:03:04.123 9 ERROR nova.compute [-] <script> gadget 4711 wobbles\n',
+  'question.txt':
+    'My haproxy.cfg:\n\n```\nlisten a\n  bind :80\n  server a 10.0.0.1:80\n```\n\nThe log:\n\n```\n[ALERT] 123/101010 (9) : Starting proxy a: cannot bind socket [0.0.0.0:80]\n```\n',
   'notes.txt': 'nothing of interest\n',
 };
 
@@ -117,6 +122,20 @@ describe('hastack doctor', () => {
     const { disk, out } = await hastack('doctor dump --format html --output page.html');
     expect(out).toBe('');
     expect(disk.get('page.html')).toContain('Galera lost quorum here');
+  });
+
+  it.each([
+    ['what it means', 'doctor dump', /means: +(.+)/],
+    ['the configuration', 'doctor dump', /60-galera\.cnf:\S+ (.+)/],
+    ['what stayed unread', 'doctor warn.log odd.log', /needs (times .+)/],
+    ['the zone that was taken', 'doctor warn.log --zone +01:00', /(taken as .+)/],
+    ['an unknown error as it stands', 'doctor unknown.log', /(1 x .+)/],
+    ['the messages in a question', 'audit question.txt', /Messages that came.+\n.+\n +(.+)/],
+  ])('a page tells %s, as the terminal does', async (_what, line, pattern) => {
+    const [text, page] = [(await hastack(line)).out, (await hastack(`${line} --format html`)).out];
+    expect(text).toMatch(pattern);
+    expect(page).toContain(proseMarkup(pattern.exec(text)?.[1] ?? ''));
+    expect(page).not.toContain('<script');
   });
 
   it('names a file that it was given beside a log and has left out', async () => {

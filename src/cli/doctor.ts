@@ -250,18 +250,22 @@ async function rendered(
 ): Promise<string> {
   const { flags, world } = call;
   const format = flags.json === true ? 'json' : (flags.format ?? 'text');
+  // Hosts say what theirs is.
+  const zone = live ? {} : { zone: flags.zone ?? 'UTC' };
   if (format === 'text') {
     const { doctorText } = await import('../doctor/output/terminal.ts');
     return doctorText(report, {
       color: call.color && flags.output === undefined,
       verbose: flags.verbose ?? false,
-      // Hosts say what theirs is.
-      ...(live ? {} : { zone: flags.zone ?? 'UTC' }),
+      ...zone,
     });
   }
-  const { htmlText, jsonText, sarifText } = await import('../doctor/output/documents.ts');
-  if (format === 'sarif') return sarifText(report, signatures, await world.version());
-  return format === 'json' ? jsonText(report) : htmlText(report);
+  if (format === 'html') {
+    const { htmlText } = await import('../doctor/output/page.ts');
+    return htmlText(report, zone);
+  }
+  const { jsonText, sarifText } = await import('../doctor/output/documents.ts');
+  return format === 'json' ? jsonText(report) : sarifText(report, signatures, await world.version());
 }
 
 async function explain(

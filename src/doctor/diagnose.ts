@@ -23,6 +23,7 @@ import { sentence } from './sentence.ts';
 
 export interface DoctorFinding extends Finding {
   readonly title: string;
+  readonly meaning: string;
   readonly incident: number;
   readonly count: number;
   readonly hosts: readonly string[];
@@ -203,6 +204,7 @@ function findingOf(incident: Incident, first: Episode, episodes: readonly Episod
     remediation: [...signature.now, `So that it does not come back: ${signature.prevent}`].join('\n'),
     source: signature.source,
     title: signature.title,
+    meaning: signature.meaning,
     incident: incident.id,
     count,
     hosts,

@@ -17,6 +17,18 @@ export function proseMarkup(text: string): string {
   return escapeMarkup(text).replaceAll(/`([^`]+)`/g, '<code>$1</code>');
 }
 
+/** A paragraph that begins with what it answers. */
+export function labelledMarkup(label: string, text = ''): string {
+  return `<p><strong>${escapeMarkup(label)}:</strong> ${proseMarkup(text)}</p>`;
+}
+
+/** A list under a heading, or nothing when it is empty. Items are markup. */
+export function headedList(heading: string, items: readonly string[], shown = items.length): string {
+  return items.length === 0
+    ? ''
+    : `<article><h3>${proseMarkup(heading)}</h3>${foldedList(items, shown, 'of these')}</article>`;
+}
+
 /** A list of which the first few are in sight, the others behind a line that opens. Items are markup. */
 export function foldedList(items: readonly string[], shown: number, what: string): string {
   const list = (some: readonly string[]) => `<ul>${some.map((item) => `<li>${item}</li>`).join('')}</ul>`;

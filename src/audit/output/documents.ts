@@ -1,13 +1,21 @@
 // An audit for other programs and for browsers: SARIF 2.1.0, JUnit XML, one self-contained HTML file. Pure.
 // Formats: https://docs.oasis-open.org/sarif/sarif/v2.1.0, https://github.com/testmoapp/junitxml
-import { escapeMarkup as xml, findingsPage, foldedList, proseMarkup } from '../../lib/markup.ts';
+import {
+  escapeMarkup as xml,
+  findingsPage,
+  foldedList,
+  headedList,
+  labelledMarkup,
+  proseMarkup,
+} from '../../lib/markup.ts';
 import { sarifDocument } from '../../lib/sarif.ts';
 import { formatPosition } from '../../model/error.ts';
 import type { AuditFinding } from '../finding.ts';
 import { EFFECTS, severityOf } from '../rule.ts';
 import type { Rule } from '../rule.ts';
 import type { AuditReport } from '../run.ts';
-import { adviceOf, countsText, effectsOf, MOST_PLACES } from './terminal.ts';
+import { MESSAGES, MOST_PLACES, adviceOf, countsText, effectsOf } from './terminal.ts';
+import type { TextOptions } from './terminal.ts';
 
 export function sarifText(report: AuditReport, rules: readonly Rule[], version: string): string {
   const results = [
@@ -39,18 +47,19 @@ export function junitText(report: AuditReport): string {
   ].join('\n');
 }
 
-export function htmlText(report: AuditReport): string {
+export function htmlText(report: AuditReport, messages: TextOptions['messages'] = []): string {
   const groups = effectsOf(report).map((effect) => {
     const own = report.findings.filter((finding) => finding.effect === effect);
     const rules = [...new Set(own.map(({ rule }) => rule))];
     const articles = rules.map((rule) => htmlRule(own.filter((finding) => finding.rule === rule)));
     return `<h2>${xml(EFFECTS[effect])}</h2>\n${articles.join('\n')}`;
   });
-  const undecided = report.undecided.map(({ rule, missing }) => `<li>${rule}: needs ${proseMarkup(missing)}</li>`);
-  const open = `<h2>Not decided, because these files do not tell</h2><ul>${undecided.join('')}</ul>`;
+  const undecided = report.undecided.map(({ rule, missing }) => `${rule}: needs ${proseMarkup(missing)}`);
+  const said = messages.map((each) => `${placeHtml(each)}<br>${proseMarkup(each.meaning)}`);
   return findingsPage('What will fail', `hastack audit: ${countsText(report)}`, [
+    headedList(MESSAGES, said),
     ...groups,
-    ...(undecided.length === 0 ? [] : [open]),
+    headedList('Not decided, because these files do not tell', undecided),
   ]);
 }
 
@@ -58,14 +67,17 @@ export function htmlText(report: AuditReport): string {
 function htmlRule(findings: readonly AuditFinding[]): string {
   const [first] = findings;
   if (first === undefined) return '';
-  const places = findings.map(({ at, message }) => `<code>${xml(formatPosition(at))}</code> ${proseMarkup(message)}`);
   const { writes, advice } = adviceOf(findings);
   return [
     `<article class="${first.severity}"><h3><span class="severity">${first.severity}</span> ${xml(first.title)} <small>${first.rule}</small></h3>`,
     `<p>${proseMarkup(first.impact.slice(3))}</p>`,
-    foldedList(places, MOST_PLACES, 'places'),
-    writes.length === 0 ? '' : `<pre>${xml(writes.join('\n'))}</pre>`,
-    ...advice.map((text) => `<p>${proseMarkup(text)}</p>`),
+    foldedList(findings.map(placeHtml), MOST_PLACES, 'places'),
+    writes.length === 0 ? '' : `${labelledMarkup('Write')}<pre>${xml(writes.join('\n'))}</pre>`,
+    ...advice.map((text) => (writes.length === 0 ? labelledMarkup('What to do', text) : `<p>${proseMarkup(text)}</p>`)),
     `<small>Source: ${xml(first.source)}</small></article>`,
   ].join('\n');
+}
+
+function placeHtml({ at, message }: Pick<AuditFinding, 'at' | 'message'>): string {
+  return `<code>${xml(formatPosition(at))}</code> ${proseMarkup(message)}`;
 }

@@ -20,6 +20,7 @@ export interface TextOptions {
 }
 
 const COLORS: Readonly<Record<Severity, string>> = { critical: '1;31', warning: '33', info: '36' };
+export const MESSAGES = 'Messages that came with the configuration (`hastack doctor` says what to do)';
 const MOST_MISSING = 5;
 /** Of one rule, unless all are asked for. */
 export const MOST_PLACES = 5;
@@ -56,7 +57,7 @@ function messageLines({ messages = [] }: TextOptions): readonly string[] {
     `  ${formatPosition(at)}: ${message}`,
     `    ${meaning}`,
   ]);
-  return ['Messages that came with the configuration (`hastack doctor` says what to do):', ...each, ''];
+  return [`${MESSAGES}:`, ...each, ''];
 }
 
 /** What happens to users, the group with the most severe finding first: findings are in that order already. */

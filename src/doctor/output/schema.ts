@@ -25,6 +25,7 @@ const finding = {
   remediation: text,
   source: text,
   title: text,
+  meaning: text,
   incident: integer,
   count: integer,
   hosts: list(text),

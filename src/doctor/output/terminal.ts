@@ -33,12 +33,13 @@ export const GUESS = 'A guess: this line has a part of a known message';
 export const SIMILAR =
   'No exact cause is known. Known messages with some of these words, which may be of another fault';
 export const HARMLESS = 'Known, and alone usually harmless';
+export const CONFIGURATION = 'In the configuration beside these logs (`hastack audit` explains)';
 export const MOST_STORY = 12;
 export const MOST_UNEXPLAINED = 10;
 const MOST_TIMES = 5;
 const LONGEST_UNKNOWN = 240;
 const LONGEST_EVIDENCE = 240;
-const MOST_CONFIGURATION = 5;
+export const MOST_CONFIGURATION = 5;
 const ECHO_MS = 2000;
 const NEAR_SECONDS = 600;
 /** It says that something failed, which the incident below says better. */
@@ -63,7 +64,7 @@ export function doctorText(report: DoctorReport, options: TextOptions): string {
     ...noiseLines(report, options),
     ...report.undecided.map(({ rule, missing }) => `undecided (${rule}): needs ${missing}`),
     ...(hidden === 0 ? [] : [`${plural(hidden, 'incident')} of level info left out (--verbose shows them)`]),
-    summary(report, options),
+    `${summary(report, options)}\n`,
   ].join('\n');
 }
 
@@ -90,6 +91,10 @@ function strangestLine({ unexplained, incidents, isShort }: DoctorReport): reado
   if (first === undefined) return [];
   const others = unexplained.length === 1 ? '' : `, and ${plural(unexplained.length - 1, 'other')}: see the end`;
   return [`Not explained: ${unknownText(first)}${others}`, ''];
+}
+
+export function cloudFirst(unexplained: readonly Unknown[]): readonly Unknown[] {
+  return unexplained.toSorted((a, b) => Number(isOfCloud(b)) - Number(isOfCloud(a)));
 }
 
 function isOfCloud({ program, example }: Unknown): boolean {
@@ -230,7 +235,7 @@ function configurationLines({ configuration }: DoctorReport, { verbose }: TextOp
   const shown = verbose ? configuration : configuration.slice(0, MOST_CONFIGURATION);
   const more = configuration.length - shown.length;
   return [
-    'In the configuration beside these logs (`hastack audit` explains):',
+    `${CONFIGURATION}:`,
     ...shown.map(({ rule, at, message }) => `  ${rule} ${formatPosition(at)}: ${message}`),
     ...(more === 0 ? [] : [`  and ${more} more (--verbose)`]),
     '',
@@ -240,7 +245,7 @@ function configurationLines({ configuration }: DoctorReport, { verbose }: TextOp
 /** The cloud's and the most frequent, told in the order of time: what came first is often the cause of the others. */
 function unexplainedLines({ unexplained }: DoctorReport, { verbose }: TextOptions): readonly string[] {
   if (unexplained.length === 0) return [];
-  const ranked = unexplained.toSorted((a, b) => Number(isOfCloud(b)) - Number(isOfCloud(a)));
+  const ranked = cloudFirst(unexplained);
   const shown = verbose ? ranked : ranked.slice(0, MOST_UNEXPLAINED);
   const rest = unexplained.length - shown.length;
   const ordered = shown.toSorted(byTime);
@@ -257,7 +262,7 @@ function byTime(a: Unknown, b: Unknown): number {
 }
 
 /** One of them as it stands: names and paths say more than their places in a template. */
-function unknownText({ program, count, hosts, example }: Unknown): string {
+export function unknownText({ program, count, hosts, example }: Unknown): string {
   const where = hosts.length === 0 ? '' : ` on ${listed(hosts)}`;
   const { text, at } = example;
   const said = text.length > LONGEST_UNKNOWN ? `${text.slice(0, LONGEST_UNKNOWN)}…` : text;
@@ -300,14 +305,14 @@ function noiseLines({ noise }: DoctorReport, { verbose }: TextOptions): readonly
   return [`${plural(total, 'line')} of noise (known and harmless, or too few in a row to matter)${detail}`];
 }
 
-function summary(report: DoctorReport, { zone }: TextOptions): string {
-  if (report.files.length === 0) return 'No log and no known message was recognised\n';
+export function summary(report: DoctorReport, { zone }: Pick<TextOptions, 'zone'>): string {
+  if (report.files.length === 0) return 'No log and no known message was recognised';
   const taken = zone === undefined ? '' : `, those without a zone taken as ${zone} (--zone)`;
-  return `${countsText(report)}; times are UTC${taken}\n`;
+  return `${countsText(report)}; times are UTC${taken}`;
 }
 
 /** `3 logs, 120 lines, 2 hosts: 1 critical incident`. */
-export function countsText({ incidents, files, unexplained }: DoctorReport): string {
+function countsText({ incidents, files, unexplained }: DoctorReport): string {
   const counts = SEVERITIES.map(
     (severity) => [severity, incidents.filter((each) => standing(each) === severity).length] as const,
   )
