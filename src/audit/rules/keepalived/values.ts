@@ -110,10 +110,11 @@ function addressFaults({ file, node, name }: VrrpInstance): readonly Hit[] {
 
 function entryFault({ words: [first = '', ...rest] }: PlacedNode): string | undefined {
   const [address = '', prefix] = first.split('/');
+  const family = familyOf(address);
   // TY01 tells of digits and dots that are no address.
-  if (first.startsWith('include') || (/^[\d.]+$/.test(address) && familyOf(address) === 0)) return undefined;
-  if (familyOf(address) === 0) return `\`${first}\` is no address; names, ports and commas have no place here`;
-  if (prefix !== undefined && !(/^\d+$/.test(prefix) && Number(prefix) <= (familyOf(address) === 4 ? 32 : 128)))
+  if (first.startsWith('include') || (/^[\d.]+$/.test(address) && family === 0)) return undefined;
+  if (family === 0) return `\`${first}\` is no address; names, ports and commas have no place here`;
+  if (prefix !== undefined && !(/^\d+$/.test(prefix) && Number(prefix) <= (family === 4 ? 32 : 128)))
     return `/${prefix} is no prefix length`;
   for (let index = 0; index < rest.length; index++) {
     const word = rest[index] ?? '';
