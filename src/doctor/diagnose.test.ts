@@ -1,9 +1,9 @@
 // One story over several hosts: a power cut of a controller as its neighbours saw it, and what must not be told.
-import { htmlText } from './output/page.ts';
 import { describe, expect, it } from 'vitest';
 
 import { diagnose } from './diagnose.ts';
 import { jsonText, sarifText } from './output/documents.ts';
+import { htmlText } from './output/page.ts';
 import { doctorText } from './output/terminal.ts';
 import { SIGNATURES, scanText } from './testing/scan-text.ts';
 

@@ -1,10 +1,10 @@
 // What is over and what is not: the same failure with and without the lines that end it.
-import { htmlText } from './output/page.ts';
 import { describe, expect, it } from 'vitest';
 
 import { diagnose } from './diagnose.ts';
 import { standing } from './incidents.ts';
 import { jsonText } from './output/documents.ts';
+import { htmlText } from './output/page.ts';
 import { doctorText } from './output/terminal.ts';
 import { scanText } from './testing/scan-text.ts';
 

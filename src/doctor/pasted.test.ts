@@ -1,5 +1,4 @@
 // What people paste into a file is read like a log, and what only lies beside logs is not.
-import { htmlText } from './output/page.ts';
 import { expect, it } from 'vitest';
 
 import { diagnose } from './diagnose.ts';
@@ -7,6 +6,7 @@ import type { DoctorReport } from './diagnose.ts';
 import { LogIntake } from './intake.ts';
 import { Matcher } from './matcher.ts';
 import { jsonText } from './output/documents.ts';
+import { htmlText } from './output/page.ts';
 import { doctorText } from './output/terminal.ts';
 import { SIGNATURES } from './testing/scan-text.ts';
 
