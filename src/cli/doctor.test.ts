@@ -21,6 +21,7 @@ const FILES: Readonly<Record<string, string>> = {
   journal:
     '__CURSOR=s=1\n__REALTIME_TIMESTAMP=1795262584000000\n_HOSTNAME=ctl1\nSYSLOG_IDENTIFIER=kernel\nPRIORITY=3\nMESSAGE=Out of memory: Killed process 4711 (mariadbd) total-vm:1kB\n\n',
   'packed/logs.zip': 'PK\u0003\u0004',
+  'timeless.log': 'WSREP: Received NON-PRIMARY.\nOut of memory: Killed process 4711 (mariadbd)\n',
   'odd.log': '21.XI.2026T12:03:04 <script>begun\n',
   'unknown.log': '2026-11-21 12:03:04.123 9 ERROR nova.compute [-] <script> gadget 4711 wobbles\n',
   'question.txt':
@@ -136,6 +137,12 @@ describe('hastack doctor', () => {
     expect(text).toMatch(pattern);
     expect(page).toContain(proseMarkup(pattern.exec(text)?.[1] ?? ''));
     expect(page).not.toContain('<script');
+  });
+
+  it.each(['text', 'html'])('calls no event the cause where times are missing, in %s', async (format) => {
+    const { out } = await hastack(`doctor timeless.log --format ${format}`);
+    for (const said of ['1 critical incident', 'Galera lost quorum', 'out of memory']) expect(out).toContain(said);
+    expect(out).not.toContain('probably the cause');
   });
 
   it('names a file that it was given beside a log and has left out', async () => {

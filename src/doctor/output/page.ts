@@ -17,6 +17,7 @@ import {
   SIMILAR,
   cloudFirst,
   endingLines,
+  hasProbableCause,
   summary,
   unknownText,
 } from './terminal.ts';
@@ -68,12 +69,11 @@ function remarkHtml(head: string, { signature, evidence }: Episode): string {
 /** What was said of a signature in an incident above is not said again. */
 function incidentHtml(incident: Incident, { findings }: DoctorReport, told: Map<string, number>): string {
   const { id, cause, story, times, severity } = incident;
-  const isFirst = story.length > 1 && cause.first !== undefined;
   const rows = story.map((episode) => {
     const time = episode.first === undefined ? '' : timeHtml(isoTime(episode.first));
     const often = episode.count === 1 ? '' : ` <small>${episode.count} lines</small>`;
     const text = `${escapeMarkup(`${episode.host ?? ''} ${sentence(episode)}`.trim())}${often}`;
-    return `${time}${episode === cause && isFirst ? `<strong>${text}</strong>, probably the cause` : text}`;
+    return `${time}${episode === cause && hasProbableCause(incident) ? `<strong>${text}</strong>, probably the cause` : text}`;
   });
   const advice = findings.filter((finding) => finding.incident === id).map((finding) => adviceHtml(finding, told));
   const often = times.length < 2 ? '' : ` (${times.length} times)`;

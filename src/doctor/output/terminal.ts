@@ -119,9 +119,7 @@ function incidentText(incident: Incident, options: TextOptions, told: Told): str
     ...endingLines(incident).map((line) => `   ${line}`),
     ...again(times),
     ...storyLines(incident, options),
-    ...(story.length > 1 && cause.first !== undefined
-      ? ['   > is probably the cause: the deepest of the events that came first']
-      : []),
+    ...(hasProbableCause(incident) ? ['   > is probably the cause: the deepest of the events that came first'] : []),
     ...evidenceLines(cause),
     '',
     ...adviceOnce(incident, cause.signature, { full: true, told }),
@@ -132,6 +130,11 @@ function incidentText(incident: Incident, options: TextOptions, told: Told): str
     ),
     '',
   ].join('\n');
+}
+
+/** One event has no other to be the cause of, and without times nothing is known to have come first. */
+export function hasProbableCause({ story, cause }: Incident): boolean {
+  return story.length > 1 && cause.first !== undefined;
 }
 
 function headline(incident: Incident, color: boolean): string {
