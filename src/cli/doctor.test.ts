@@ -127,6 +127,7 @@ describe('hastack doctor', () => {
 
   it.each([
     ['what it means', 'doctor dump', /means: +(.+)/],
+    ['the command that helps', 'doctor dump', / hastack: (.+)/],
     ['the configuration', 'doctor dump', /60-galera\.cnf:\S+ (.+)/],
     ['what stayed unread', 'doctor warn.log odd.log', /needs (times .+)/],
     ['the zone that was taken', 'doctor warn.log --zone +01:00', /(taken as .+)/],

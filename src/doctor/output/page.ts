@@ -75,7 +75,9 @@ function incidentHtml(incident: Incident, { findings }: DoctorReport, told: Map<
     const text = `${escapeMarkup(`${episode.host ?? ''} ${sentence(episode)}`.trim())}${often}`;
     return `${time}${episode === cause && hasProbableCause(incident) ? `<strong>${text}</strong>, probably the cause` : text}`;
   });
-  const advice = findings.filter((finding) => finding.incident === id).map((finding) => adviceHtml(finding, told));
+  const advice = findings
+    .filter((finding) => finding.incident === id)
+    .map((finding) => adviceHtml(finding, incident, told));
   const often = times.length < 2 ? '' : ` (${times.length} times)`;
   const head = escapeMarkup(`${headOf(incident)}${often}`);
   const ended = endingLines(incident)
@@ -84,18 +86,20 @@ function incidentHtml(incident: Incident, { findings }: DoctorReport, told: Map<
   return `<article class="${severity}"><h3>${id}. <span class="severity">${standing(incident)}</span> ${head}</h3>${ended}${foldedList(rows, MOST_STORY, 'events')}${advice.join('')}</article>`;
 }
 
-function adviceHtml(finding: DoctorFinding, told: Map<string, number>): string {
+function adviceHtml(finding: DoctorFinding, { story }: Incident, told: Map<string, number>): string {
   const head = `<h4>${escapeMarkup(finding.title)} <small>${escapeMarkup(finding.rule)}</small></h4>`;
   const before = told.get(finding.rule);
   if (before !== undefined) return `${head}<p>As in ${before}.</p>`;
   told.set(finding.rule, finding.incident);
   const steps = finding.remediation.split('\n').map((step) => `<li>${proseMarkup(step)}</li>`);
+  const command = story.find(({ signature }) => signature.id === finding.rule)?.signature.hastack;
   const evidence = finding.evidence.slice(0, 3).map(({ at, text }) => `${formatPosition(at)}: ${text}`);
   return [
     head,
     labelledMarkup('What it means', finding.meaning),
     labelledMarkup('Effect on users', finding.impact),
     `${labelledMarkup('What to do')}<ul>${steps.join('')}</ul>`,
+    command === undefined ? '' : labelledMarkup('With hastack', `\`${command}\``),
     `<details><summary>Lines of the log</summary><pre>${escapeMarkup(evidence.join('\n'))}</pre></details>`,
     `<small>Source: ${escapeMarkup(finding.source)}</small>`,
   ].join('');
