@@ -6,7 +6,7 @@ import type { AuditReport } from '../audit/run.ts';
 import type { Rule } from '../audit/rule.ts';
 import type { KnownMessage } from '../doctor/messages.ts';
 import { HastackError } from '../model/error.ts';
-import type { Finding } from '../model/finding.ts';
+import type { Finding, Undecided } from '../model/finding.ts';
 import type { SourceFile, SourceTree } from '../sources/source-file.ts';
 import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
@@ -83,7 +83,7 @@ async function auditPaths(call: Call<AuditFlags>, ...paths: readonly string[]): 
   const [{ Estate }, { audit }] = await Promise.all([import('../audit/estate.ts'), import('../audit/run.ts')]);
   const input = await inputOf(call, paths);
   if ('status' in input) return input.status;
-  const { tree, inherent } = input;
+  const { tree, inherent, unread = [] } = input;
   const assumed = { ...input.assumed, ...Object.fromEntries((flags.assume ?? []).map(assumption)) };
   if (tree.files.some((file) => file.text.length > LONG_FILE)) await world.expectBurst?.();
   const estate = new Estate({ files: tree.files, links: tree.links, assumed });
@@ -93,7 +93,8 @@ async function auditPaths(call: Call<AuditFlags>, ...paths: readonly string[]): 
   tellLeftOut(call, paths, { tree, estate, messages });
   // Green for nothing would hide a wrong path in CI.
   if (estate.files.length === 0) throw nothingRecognised(paths);
-  await print(call, report, { rules, files: estate.files.length, messages });
+  const undecided = [...unread, ...report.undecided];
+  await print(call, { ...report, undecided }, { rules, files: estate.files.length, messages });
   if (flags.writeBaseline !== undefined) {
     const known = report.findings.map(({ rule, at, fingerprint }) => ({ rule, file: at.file, fingerprint }));
     await world.files.write(flags.writeBaseline, `${JSON.stringify({ version: 1, known }, null, 2)}\n`, {
@@ -158,6 +159,8 @@ interface AuditInput {
   readonly assumed: Readonly<Record<string, string>>;
   /** Rules whose findings the preset explains. */
   readonly inherent: Readonly<Record<string, string>>;
+  /** Hosts that did not answer. */
+  readonly unread?: readonly Undecided[];
 }
 
 /** What is audited; or the exit status, when that is already decided. */
@@ -206,7 +209,11 @@ async function hostsInput(call: Call<AuditFlags>, spec: string): Promise<AuditIn
     call.world.stderr.write(`not read: ${host}: ${message}\n  hint: ${hint}\n`);
   if (reached.length === 0) return { status: 3 };
   const { loadSpec } = await import('../spec/load.ts');
-  return { tree, assumed: {}, inherent: (await loadSpec(spec)).inherent };
+  const unread = [...unreachable].map(([host]) => ({
+    rule: 'audit.input',
+    missing: `the files of ${host}, which could not be read`,
+  }));
+  return { tree, unread, assumed: {}, inherent: (await loadSpec(spec)).inherent };
 }
 
 function misused(message: string, hint: string): HastackError {

@@ -131,6 +131,8 @@ interface Logs {
   readonly open: (skip: Skip) => AsyncIterable<LogFile>;
   /** How many hosts have answered, once all was read. */
   readonly reached?: () => number;
+  /** Those that have not, once all was read. */
+  readonly unread?: readonly Undecided[];
 }
 
 /** Where the logs come from; or the exit status of the same command inside the lab. */
@@ -156,13 +158,18 @@ async function hostLogsOf(call: Call<DoctorFlags>, spec: string): Promise<Logs |
   if ('entered' in prepared) return prepared;
   const { doctorHostsFlow } = await import('../flows/doctor-hosts.ts');
   const { input } = prepared;
-  let reached = input.limit?.length ?? input.cluster.hosts.length;
+  const asked = input.limit?.length ?? input.cluster.hosts.length;
+  const unread: Undecided[] = [];
   const unreachable = (host: string, error: HastackError) => {
-    reached -= 1;
+    unread.push({ rule: 'doctor.input', missing: `the logs of ${host}, which could not be read` });
     call.world.stderr.write(`not read: ${host}: ${error.message}\n  hint: ${error.hint}\n`);
   };
   const hours = call.flags.hours ?? DEFAULT_HOURS;
-  return { open: (skip) => doctorHostsFlow(input, { hours, skip, unreachable }), reached: () => reached };
+  return {
+    open: (skip) => doctorHostsFlow(input, { hours, skip, unreachable }),
+    reached: () => asked - unread.length,
+    unread,
+  };
 }
 
 function wholeHours(word: string): number {
@@ -216,7 +223,7 @@ async function reportOf(call: Call<DoctorFlags>, signatures: readonly Signature[
   const report = diagnose({
     stories,
     hostOf: (path) => hostByPath.get(path),
-    undecided,
+    undecided: [...(source.unread ?? []), ...undecided],
     similar,
     configuration: await auditOf(configuration),
   });

@@ -198,6 +198,21 @@ describe('check --hosts on three bare twins', () => {
     expect(said[0]).toMatch(/^host\.bmc-log-in ctl1: the BMC of ctl1 .* refuses the user or password\.$/);
   });
 
+  it.each(['doctor', 'audit --hosts'])('the report of %s names a host that is down', async (command) => {
+    await on('ctl2', 'systemctl stop ssh.service');
+    const { stdout, stderr } = await program([
+      ...command.split(' '),
+      '--lab',
+      '--format',
+      'html',
+      '--spec',
+      join(directory, 'cluster.yaml'),
+    ]);
+    await on('ctl2', 'systemctl start ssh.service');
+    expect(stderr).toContain('not read: ctl2');
+    expect(stdout.match(/\w+, which could not be read/g)).toEqual(['ctl2, which could not be read']);
+  });
+
   it('names the hosts it cannot reach and looks at the others; exit 3 when there is none', async () => {
     await on('ctl2', 'systemctl stop ssh.service');
     const one = await look();
