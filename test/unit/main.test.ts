@@ -221,8 +221,11 @@ describe('long inputs', () => {
   });
 });
 
-it('V8 takes the bytecode of the build', async () => {
-  const code = `import { scriptOf } from './dist/parts.mjs'; console.log(scriptOf(process.argv[1]).cachedDataRejected)`;
-  const { out } = await run(`${process.execPath} --input-type=module -e "${code}" dist/main-*.cjs`);
-  expect(out).toBe('false\n');
+it('V8 takes the bytecode of every large part of the build', async () => {
+  const code = `import { scriptOf } from './dist/parts.mjs';
+    for (const part of process.argv.slice(1)) console.log(scriptOf(part).cachedDataRejected)`;
+  const { out } = await run(
+    `${process.execPath} --input-type=module -e "${code}" $(find dist -name '*.cjs' -size +11k)`,
+  );
+  expect(out).toMatch(/^(?:false\n)+$/);
 });
