@@ -115,7 +115,7 @@ export const OTHER_ROUTES: readonly (readonly [string, Handler])[] = [
     (asked) => {
       const name = word(asked, 'stack_name');
       const row = insert(asked.state, 'stacks', { name, project_id: project(asked) });
-      Object.assign(row, { stack_name: name, stack_status: 'CREATE_COMPLETE' });
+      Object.assign(row, { stack_name: name, project: project(asked), stack_status: 'CREATE_COMPLETE' });
       insert(asked.state, 'networks', { name, project_id: project(asked) });
       return { status: 201, body: { stack: row } };
     },

@@ -65,10 +65,10 @@ interface KindOptions {
   readonly keeps?: (asked: Asked, row: Row) => string | undefined;
 }
 
-/** Neutron and Keystone show an administrator everything, the others only the project of the token. */
+/** Neutron, Keystone, Glance and Heat show an administrator everything, the others only the project of the token. */
 export function listed(asked: Asked, name: string, _options: KindOptions): readonly Row[] {
   const all = rows(asked, name);
-  const everybody = /^\/(network|identity|image)/.test(asked.path) && mayAdminister(asked);
+  const everybody = /^\/(network|identity|image|orchestration)/.test(asked.path) && mayAdminister(asked);
   const seen =
     everybody || name === 'flavors'
       ? all

@@ -28,11 +28,12 @@ export const PROJECT_KINDS: readonly Kind[] = [
   {
     name: 'stack',
     service: 'orchestration',
-    list: async ({ session, signal }) => {
+    // Heat shows an administrator the stacks of every project, and names the project of each.
+    list: async ({ session, projectId, signal }) => {
       const { stacks } = await session.request<{
-        readonly stacks: readonly { readonly id: string; readonly stack_name: string }[];
+        readonly stacks: readonly { readonly id: string; readonly stack_name: string; readonly project?: string }[];
       }>('orchestration', { path: '/stacks', signal });
-      return stacks.map(({ id, stack_name: name }) => ({ id, name }));
+      return stacks.filter(({ project }) => project === projectId).map(({ id, stack_name: name }) => ({ id, name }));
     },
     remove: ({ session, signal }, { id, name }) =>
       session.request('orchestration', { method: 'DELETE', path: `/stacks/${name}/${id}`, signal }),

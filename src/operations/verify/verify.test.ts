@@ -44,6 +44,13 @@ describe('verify on a cloud with everything', () => {
     expect(detail('dashboard')).toContain('/dashboard/project/');
   });
 
+  it("leaves another project's stack alone", async () => {
+    const cloud = await cloudWith();
+    insert(cloud.state, 'stacks', { name: 'thesis', stack_name: 'thesis', project_id: 'physics', project: 'physics' });
+    expect(failedSteps(await verifyFake(cloud))).toEqual([]);
+    expect(cloud.left()).toEqual(['stacks thesis']);
+  });
+
   it('uses the external network of the cloud and leaves it alone', async () => {
     const cloud = await cloudWith();
     insert(cloud.state, 'networks', { name: 'public', 'router:external': true });
