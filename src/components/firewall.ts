@@ -12,7 +12,7 @@ import { configFile } from '../resources/config-file.ts';
 import { absent } from '../resources/file.ts';
 import { nftTable } from '../resources/nftables.ts';
 import { unit } from '../resources/unit.ts';
-import { balancedVips } from './oslo/vips.ts';
+import { balancedVips } from './shared/vips.ts';
 
 const RULES_PATH = '/etc/hastack/nftables/inet-hastack.nft';
 

@@ -10,7 +10,7 @@ import { seconds } from '../model/seconds.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
 import { CACHE_TIMEOUT } from './oslo/sections.ts';
-import { timer } from './oslo/timers.ts';
+import { timer } from './shared/timers.ts';
 
 const PORT = 11211;
 const CACHE_OPTION = { file: 'keystone.conf', section: 'cache', option: 'memcache_socket_timeout' };

@@ -12,9 +12,9 @@ import { SHARED, SHARE_TIMES, shareAddress } from '../model/mirror-share.ts';
 import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
-import { mirroredDirectory, mirroredGroup, mirroredUnit, runsWithMirror, whereItRuns } from './oslo/mirror.ts';
-import { addressId } from './oslo/mirror-cib.ts';
-import { MIRROR_DIRECTORY } from './oslo/mirror-place.ts';
+import { mirroredDirectory, mirroredGroup, mirroredUnit, runsWithMirror, whereItRuns } from './shared/mirror.ts';
+import { addressId } from './shared/mirror-cib.ts';
+import { MIRROR_DIRECTORY } from './shared/mirror-place.ts';
 
 const NAME = 'mirror-share';
 const SERVER = 'nfs-server';

@@ -7,7 +7,7 @@ import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { databaseUser } from '../resources/mariadb.ts';
 import { file } from '../resources/file.ts';
-import { prometheusDaemon } from './oslo/prometheus-daemon.ts';
+import { prometheusDaemon } from './shared/prometheus-daemon.ts';
 
 const PORT = 9104;
 const UNIT = 'prometheus-mysqld-exporter';

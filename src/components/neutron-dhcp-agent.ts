@@ -6,8 +6,8 @@ import type { HostContext } from '../model/component.ts';
 import { atLeast } from '../model/failure.ts';
 import type { ComponentRule } from '../model/failure.ts';
 import type { Resource } from '../model/resource.ts';
-import { withAgents } from './oslo/networks.ts';
-import { OVS_AGENT, agentResources } from './oslo/neutron-agents.ts';
+import { withAgents } from './shared/networks.ts';
+import { OVS_AGENT, agentResources } from './shared/neutron-agents.ts';
 import { workerHealth } from './oslo/worker-group.ts';
 
 const UNIT = 'neutron-dhcp-agent';

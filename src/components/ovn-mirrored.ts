@@ -15,12 +15,12 @@ import {
   mirroredUnit,
   runsWithMirror,
   whereItRuns,
-} from './oslo/mirror.ts';
-import { resourceId } from './oslo/mirror-cib.ts';
-import { MIRROR_DIRECTORY, MIRROR_MARKS } from './oslo/mirror-place.ts';
-import { withOvn } from './oslo/networks.ts';
-import { OVN_DATABASES, OVN_DATABASE_NAMES } from './oslo/ovn.ts';
-import type { OvnDatabase } from './oslo/ovn.ts';
+} from './shared/mirror.ts';
+import { resourceId } from './shared/mirror-cib.ts';
+import { MIRROR_DIRECTORY, MIRROR_MARKS } from './shared/mirror-place.ts';
+import { withOvn } from './shared/networks.ts';
+import { OVN_DATABASES, OVN_DATABASE_NAMES } from './shared/ovn.ts';
+import type { OvnDatabase } from './shared/ovn.ts';
 import { northboundOf } from './ovn-central/backup.ts';
 import {
   CERTIFICATE,

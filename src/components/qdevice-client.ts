@@ -6,7 +6,7 @@ import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { unit } from '../resources/unit.ts';
-import { nssDatabase, witnessOf } from './oslo/witness.ts';
+import { nssDatabase, witnessOf } from './shared/witness.ts';
 
 const UNIT = 'corosync-qdevice';
 

@@ -7,7 +7,7 @@ import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { unit } from '../resources/unit.ts';
-import { QNETD_PORT, nssDatabase } from './oslo/witness.ts';
+import { QNETD_PORT, nssDatabase } from './shared/witness.ts';
 
 const UNIT = 'corosync-qnetd';
 const NAME = 'qdevice';

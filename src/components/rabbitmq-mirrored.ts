@@ -16,9 +16,9 @@ import {
   runsWithMirror,
   takeOver,
   whereItRuns,
-} from './oslo/mirror.ts';
-import { resourceId } from './oslo/mirror-cib.ts';
-import { MIRROR_DIRECTORY, MIRROR_MARKS } from './oslo/mirror-place.ts';
+} from './shared/mirror.ts';
+import { resourceId } from './shared/mirror-cib.ts';
+import { MIRROR_DIRECTORY, MIRROR_MARKS } from './shared/mirror-place.ts';
 import { apiLogin, askApi } from './rabbitmq/api.ts';
 import { definitionsOf } from './rabbitmq/backup.ts';
 import { ADMIN_SECRET, AFTER_EPMD, AMQPS_PORT, rabbitmqConf, runtimeArguments } from './rabbitmq/config.ts';

@@ -2,7 +2,7 @@
 // The same for twins and real servers: power goes through the hosts' BMCs, process faults over ssh.
 import { evictionTimers } from '../components/galera/failure.ts';
 import { ADMIN_SECRET, ADMIN_USER, AMQPS_PORT, MANAGEMENT_PORT } from '../components/rabbitmq/config.ts';
-import { ownVip, vipAddress } from '../components/oslo/vips.ts';
+import { ownVip, vipAddress } from '../components/shared/vips.ts';
 import { PROBE_SECRET, PROBE_USER } from '../components/keystone/objects.ts';
 import type { MemberStep } from '../model/member-group.ts';
 import { leadsSouthbound } from '../components/ovn-central/databases.ts';

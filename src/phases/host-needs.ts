@@ -1,8 +1,8 @@
 // What the components that will run on each host need of it: ports, units, interfaces, memory, disk. Pure.
 import type { HostNeeds, WantedPort } from '../checks/check.ts';
 import { spaceNeeds } from '../checks/needs.ts';
-import { bridgePorts, SWITCH_UNIT } from '../components/oslo/open-vswitch.ts';
-import { balancedVips } from '../components/oslo/vips.ts';
+import { bridgePorts, SWITCH_UNIT } from '../components/shared/open-vswitch.ts';
+import { balancedVips } from '../components/shared/vips.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import type { Audience } from '../model/vip.ts';
 import { contributionsOf, vipOf } from './context.ts';

@@ -1,8 +1,8 @@
 // From a cluster to its failure model: every deployed component says how it fails, from its rendered configuration;
 // services that no component deploys yet have rules of their own (simulate/rules). Pure; needs no secrets, no hosts.
 // Predictions of drills and of `simulate` come from the same rules, so they cannot drift apart.
-import { silentServer } from '../components/oslo/balancer.ts';
-import { hasMirror } from '../components/oslo/mirror.ts';
+import { silentServer } from '../components/shared/balancer.ts';
+import { hasMirror } from '../components/shared/mirror.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { Component } from '../model/component.ts';
 import { rulesOf } from '../model/failure.ts';

@@ -1,7 +1,7 @@
 // Two that want the same port of one VIP: services, or a section that the spec adds to haproxy.cfg. HAProxy starts all the
 // same, and every other connection reaches the wrong one. Manual: https://docs.haproxy.org/3.0/configuration.html, bind
 import { COMPONENTS } from '../components/registry.gen.ts';
-import { balancedVips } from '../components/oslo/vips.ts';
+import { balancedVips } from '../components/shared/vips.ts';
 import type { Cluster, FileOverrides } from '../model/cluster.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';

@@ -5,7 +5,7 @@ import type { ClusterContext } from '../../model/component.ts';
 import { atLeast, majority } from '../../model/failure.ts';
 import type { ComponentRule, FailureRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
-import { timer } from '../oslo/timers.ts';
+import { timer } from '../shared/timers.ts';
 import { EXISTING_CEPH, volumeStore } from '../../model/volume-store.ts';
 import { TIMERS } from './ceph-conf.ts';
 import { copiesOf, osdHosts } from './layout.ts';

@@ -11,7 +11,7 @@ import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
-import { mirroredUnit, runsWithMirror } from '../oslo/mirror.ts';
+import { mirroredUnit, runsWithMirror } from '../shared/mirror.ts';
 import { locks } from '../oslo/sections.ts';
 import { uwsgiIni, uwsgiUnit } from '../oslo/uwsgi.ts';
 import { VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';

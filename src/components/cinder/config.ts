@@ -8,7 +8,7 @@ import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection, serviceUserSection } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
 import { CA_FILE, MIDDLEWARE, concurrencySection } from '../oslo/sections.ts';
-import { vipAddress } from '../oslo/vips.ts';
+import { vipAddress } from '../shared/vips.ts';
 import { CEPH_FSID_SECRET, volumeGroup, volumeStore } from '../../model/volume-store.ts';
 import type { VolumeStore } from '../../model/volume-store.ts';
 import { volumeServiceMoves } from './moving.ts';

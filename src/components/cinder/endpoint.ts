@@ -1,5 +1,5 @@
 // Cinder's API behind the balancers. The catalogue names it as clients of 2025.1 look for it: `volumev3`.
-import { BUSY } from '../oslo/balancer.ts';
+import { BUSY } from '../shared/balancer.ts';
 import type { EndpointContribution } from '../../model/component.ts';
 
 export const API_PORT = 8776;

@@ -5,8 +5,8 @@
 import type { Cluster } from '../../model/cluster.ts';
 import type { ClusterContext, HealthCheck, MirroredContribution } from '../../model/component.ts';
 import type { MemberGroup } from '../../model/member-group.ts';
-import { hasMirror, mirroredGroup, whereItRuns } from '../oslo/mirror.ts';
-import { resourceId } from '../oslo/mirror-cib.ts';
+import { hasMirror, mirroredGroup, whereItRuns } from '../shared/mirror.ts';
+import { resourceId } from '../shared/mirror-cib.ts';
 import { volumeStore } from '../../model/volume-store.ts';
 
 export const VOLUME_SERVICE = 'cinder-volume';

@@ -7,7 +7,7 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { MIRROR_DISK } from '../../resources/mirror-disk.ts';
-import { MIRROR, MIRROR_DEVICE } from '../oslo/mirror-place.ts';
+import { MIRROR, MIRROR_DEVICE } from '../shared/mirror-place.ts';
 import { FENCE_PATH } from './fence-peer.ts';
 
 export const MIRROR_PORT = 7788;

@@ -7,7 +7,7 @@ import { sha256Hex } from '../../lib/hash.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import { runOnce } from '../../resources/run.ts';
-import { MIRROR, MIRROR_CLONE, MIRROR_DEVICE } from '../oslo/mirror-place.ts';
+import { MIRROR, MIRROR_CLONE, MIRROR_DEVICE } from '../shared/mirror-place.ts';
 import { keptOffId } from './evidence.ts';
 
 /** Pacemaker starts and stops DRBD from then on. */

@@ -3,7 +3,7 @@
 import { xmlElements, parseXml, xmlAttribute } from '../../formats/xml-read.ts';
 import type { XmlElement } from '../../formats/xml-read.ts';
 import type { Script } from '../../model/resource.ts';
-import { MIRROR_CLONE, MIRROR_DIRECTORY } from '../oslo/mirror-place.ts';
+import { MIRROR_CLONE, MIRROR_DIRECTORY } from '../shared/mirror-place.ts';
 
 export interface MirrorEvidence {
   /** Absent: DRBD does not run. */

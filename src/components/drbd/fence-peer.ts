@@ -7,7 +7,7 @@
 import type { HostContext } from '../../model/component.ts';
 import { thirdParty } from '../../model/mirror.ts';
 import { sh } from '../../remote/shell.ts';
-import { BOTH_HAVE_LOOKED, LINK } from '../oslo/mirror-link.ts';
+import { BOTH_HAVE_LOOKED, LINK } from '../shared/mirror-link.ts';
 
 export const FENCE_PATH = '/usr/local/lib/hastack/mirror';
 

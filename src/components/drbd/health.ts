@@ -1,7 +1,7 @@
 // What DRBD says of the mirror, in words, with the command that helps where only a person can decide.
 // Source: /proc/drbd; DRBD 8.4 user's guide, "Connection states", "Manual split brain recovery"
 import { MENDS_ITSELF } from '../../model/component.ts';
-import { MIRROR } from '../oslo/mirror-place.ts';
+import { MIRROR } from '../shared/mirror-place.ts';
 
 /** `cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate`, and `oos:`, the KiB that differ, on the next line. */
 export const MIRROR_HEALTH = `said=$(cat /proc/drbd 2>/dev/null)

@@ -8,9 +8,9 @@ import type { ClusterContext, MirroredContribution } from '../../model/component
 import type { HostView, Recovery, RecoveryOptions, RecoveryStep, RecoveryVerdict } from '../../model/recovery.ts';
 import { sh } from '../../remote/shell.ts';
 import { startUnitScript } from '../../resources/unit-scripts.ts';
-import { resourceId } from '../oslo/mirror-cib.ts';
-import { letStart } from '../oslo/mirror-halt.ts';
-import { MIRROR, MIRROR_FILES } from '../oslo/mirror-place.ts';
+import { resourceId } from '../shared/mirror-cib.ts';
+import { letStart } from '../shared/mirror-halt.ts';
+import { MIRROR, MIRROR_FILES } from '../shared/mirror-place.ts';
 import { parseMirror, READ_MIRROR } from './evidence.ts';
 import type { ClusterEvidence, MirrorEvidence } from './evidence.ts';
 

@@ -5,7 +5,7 @@
 import type { ClusterContext } from '../../model/component.ts';
 import type { HostView, Recovery, RecoveryVerdict } from '../../model/recovery.ts';
 import { sh } from '../../remote/shell.ts';
-import { MIRROR_CLONE } from '../oslo/mirror-place.ts';
+import { MIRROR_CLONE } from '../shared/mirror-place.ts';
 import { parseMirror, READ_MIRROR } from './evidence.ts';
 import type { MirrorEvidence } from './evidence.ts';
 

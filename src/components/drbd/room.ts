@@ -4,7 +4,7 @@
 import type { Resource } from '../../model/resource.ts';
 import { MIRROR_DISK } from '../../resources/mirror-disk.ts';
 import { runOnce } from '../../resources/run.ts';
-import { MIRROR, MIRROR_DEVICE, MIRROR_DIRECTORY, USERS_PROJECT } from '../oslo/mirror-place.ts';
+import { MIRROR, MIRROR_DEVICE, MIRROR_DIRECTORY, USERS_PROJECT } from '../shared/mirror-place.ts';
 
 /** A tenth is for the services alone; no less than 1 GiB and no more than 100. KiB. */
 const KEPT = { share: 10, least: 1024 ** 2, most: 100 * 1024 ** 2 } as const;

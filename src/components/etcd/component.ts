@@ -13,7 +13,7 @@ import { sh } from '../../remote/shell.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
-import { timer } from '../oslo/timers.ts';
+import { timer } from '../shared/timers.ts';
 import {
   CA_FILE,
   CLIENT_PORT,

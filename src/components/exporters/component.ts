@@ -9,7 +9,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { directory, file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { DONE_DIRECTORY } from '../../model/done.ts';
-import { prometheusDaemon } from '../oslo/prometheus-daemon.ts';
+import { prometheusDaemon } from '../shared/prometheus-daemon.ts';
 import { COLLECTOR, TEXT_FILES } from './collector.ts';
 
 const PORT = 9100;

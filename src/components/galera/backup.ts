@@ -18,8 +18,8 @@ import {
   stageCopy,
   stagedCopy,
   WORK_DIRECTORY,
-} from '../oslo/database-copy.ts';
-import { SCRATCH_SCRIPTS } from '../oslo/database-scratch.ts';
+} from '../shared/database-copy.ts';
+import { SCRATCH_SCRIPTS } from '../shared/database-scratch.ts';
 import { INFO, RANK } from './backup-reads.ts';
 import { formStep, joinStep } from './members.ts';
 import { HANDS_OFF_SCRIPT } from './position.ts';

@@ -9,7 +9,7 @@ import { vipFor } from '../../model/vip.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
-import { databases } from '../oslo/mariadb.ts';
+import { databases } from '../shared/mariadb.ts';
 import { galeraBackup } from './backup.ts';
 import { CHECK_PORT, CHECK_SCRIPT, gateScript } from './check-script.ts';
 import { endpoint } from './endpoint.ts';

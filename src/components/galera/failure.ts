@@ -6,10 +6,10 @@ import type { ClusterContext } from '../../model/component.ts';
 import type { FailureRule, Interruption, Term } from '../../model/failure.ts';
 import { majority } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
-import { CONNECT_TIMEOUT_MS, fasterChecks, silentServer } from '../oslo/balancer.ts';
-import { overriddenValues } from '../oslo/timers.ts';
-import { vipCheckTimers } from '../oslo/vip-check.ts';
-import { ownVip } from '../oslo/vips.ts';
+import { CONNECT_TIMEOUT_MS, fasterChecks, silentServer } from '../shared/balancer.ts';
+import { overriddenValues } from '../shared/timers.ts';
+import { vipCheckTimers } from '../shared/vip-check.ts';
+import { ownVip } from '../shared/vips.ts';
 import { CUT_SESSIONS_AFTER, endpoint, preferredWriter } from './endpoint.ts';
 import { EVS } from './my-cnf.ts';
 

@@ -7,10 +7,10 @@
 import type { Inheritance, MemberState, MemberStep } from '../../model/member-group.ts';
 import { seconds } from '../../model/seconds.ts';
 import { sh } from '../../remote/shell.ts';
-import { mirrorDropIn } from '../oslo/mirror.ts';
-import { resourceId } from '../oslo/mirror-cib.ts';
-import { keepStopped, MIRROR_IS_HERE } from '../oslo/mirror-halt.ts';
-import { DATABASES_LEFT, DATABASES_ON_MIRROR } from '../oslo/mirror-place.ts';
+import { mirrorDropIn } from '../shared/mirror.ts';
+import { resourceId } from '../shared/mirror-cib.ts';
+import { keepStopped, MIRROR_IS_HERE } from '../shared/mirror-halt.ts';
+import { DATABASES_LEFT, DATABASES_ON_MIRROR } from '../shared/mirror-place.ts';
 
 const UNIT = 'mariadb';
 const DATA = '/var/lib/mysql';

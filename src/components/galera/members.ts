@@ -4,7 +4,7 @@
 import type { ClusterContext } from '../../model/component.ts';
 import type { MemberGroup, MemberState, MemberStep } from '../../model/member-group.ts';
 import { restartUnitScript, startUnitScript } from '../../resources/unit-scripts.ts';
-import { hasMirror } from '../oslo/mirror.ts';
+import { hasMirror } from '../shared/mirror.ts';
 import { TELL_ARRIVAL, describeArrival, getsOn, parseArrival, startMember } from './arrival.ts';
 import { MARK_SCRIPT } from './formation.ts';
 import { TELL_PAIR, fromMirror, hasCopy, parsePair } from './from-mirror.ts';

@@ -3,9 +3,9 @@
 import type { HostContext } from '../../model/component.ts';
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { writeProviderOptions } from '../../formats/wsrep-provider-options.ts';
-import { serverOptions } from '../oslo/mariadb.ts';
+import { serverOptions } from '../shared/mariadb.ts';
 import { TLS_DIRECTORY } from '../oslo/sections.ts';
-import { ownVip } from '../oslo/vips.ts';
+import { ownVip } from '../shared/vips.ts';
 import { endpoint, preferredWriter } from './endpoint.ts';
 
 /** Where members reach each other. */

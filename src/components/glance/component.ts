@@ -12,7 +12,7 @@ import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { directory } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
-import { BUSY } from '../oslo/balancer.ts';
+import { BUSY } from '../shared/balancer.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
@@ -25,8 +25,8 @@ import {
   mirroredUnit,
   runsWithMirror,
   whereItRuns,
-} from '../oslo/mirror.ts';
-import { resourceId } from '../oslo/mirror-cib.ts';
+} from '../shared/mirror.ts';
+import { resourceId } from '../shared/mirror-cib.ts';
 import { lockDirectory } from '../oslo/sections.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { workerUnit } from '../oslo/worker-group.ts';

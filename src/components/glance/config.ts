@@ -8,8 +8,8 @@ import type { HostContext } from '../../model/component.ts';
 import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection } from '../oslo/identity.ts';
-import { isMirrored } from '../oslo/mirror.ts';
-import { MIRROR_DIRECTORY } from '../oslo/mirror-place.ts';
+import { isMirrored } from '../shared/mirror.ts';
+import { MIRROR_DIRECTORY } from '../shared/mirror-place.ts';
 import { MIDDLEWARE, POLICY, concurrencySection } from '../oslo/sections.ts';
 
 export const NAME = 'glance';

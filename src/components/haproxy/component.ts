@@ -14,8 +14,8 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
-import { beforeOtherWork, hasMirror } from '../oslo/mirror.ts';
-import { balancedEndpoints } from '../oslo/vips.ts';
+import { beforeOtherWork, hasMirror } from '../shared/mirror.ts';
+import { balancedEndpoints } from '../shared/vips.ts';
 import { HEALTH_PORT, MEASURED, METRICS_PORT, PEERS_PORT, haproxySections } from './config.ts';
 import {
   MASTER_SOCKET,

@@ -4,9 +4,9 @@
 import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
 import { isMeasured } from '../../model/cluster.ts';
 import type { Contributed, EndpointContribution, HostContext } from '../../model/component.ts';
-import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks, serverChecks } from '../oslo/balancer.ts';
+import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks, serverChecks } from '../shared/balancer.ts';
 import { requestsAtOnce } from '../oslo/uwsgi.ts';
-import { balancedEndpoints, balancedVips } from '../oslo/vips.ts';
+import { balancedEndpoints, balancedVips } from '../shared/vips.ts';
 
 export const HEALTH_PORT = 8404;
 export const PEERS_PORT = 10_001;

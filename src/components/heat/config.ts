@@ -2,7 +2,7 @@
 // Manual: https://docs.openstack.org/heat/2025.1/configuration/
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
-import { BUSY } from '../oslo/balancer.ts';
+import { BUSY } from '../shared/balancer.ts';
 import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection, regionOf } from '../oslo/identity.ts';

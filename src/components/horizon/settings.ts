@@ -6,7 +6,7 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import type { HostContext } from '../../model/component.ts';
 import { regionOf } from '../oslo/identity.ts';
 import { CA_FILE, cacheServers } from '../oslo/sections.ts';
-import { vipAddress } from '../oslo/vips.ts';
+import { vipAddress } from '../shared/vips.ts';
 
 export const NAME = 'horizon';
 export const KEY_SECRET = 'horizon/secret-key';

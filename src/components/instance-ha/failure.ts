@@ -4,7 +4,7 @@ import type { ClusterContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption, Term } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
-import { TO_BOOT } from '../oslo/to-boot.ts';
+import { TO_BOOT } from '../shared/to-boot.ts';
 import { LOST_AFTER, LOOK_EVERY } from '../pacemaker/remotes.ts';
 
 export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly ComponentRule[] {

@@ -11,7 +11,7 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
-import { beforeOtherWork } from '../oslo/mirror.ts';
+import { beforeOtherWork } from '../shared/mirror.ts';
 import { DEAF_STATUS, LEAVE_PATH, checkPath, keepalivedNodes, vipsOn } from './config.ts';
 import { keepalivedFailure } from './failure.ts';
 import { keepalivedRecovery } from './recovery.ts';

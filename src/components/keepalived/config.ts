@@ -8,7 +8,7 @@ import type { Vip } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { HastackError } from '../../model/error.ts';
 import { networksOfHolder } from '../../model/vip.ts';
-import { VIP_CHECK } from '../oslo/vip-check.ts';
+import { VIP_CHECK } from '../shared/vip-check.ts';
 
 /** Seconds. Takeover after 3 adverts and a skew of at most one. Measured with 0.2: 0.42 to 0.60 s. */
 export const ADVERT = 0.2;

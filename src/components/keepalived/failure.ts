@@ -5,8 +5,8 @@ import type { ClusterContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { FailureRule, Term } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
-import { overriddenValues } from '../oslo/timers.ts';
-import { vipCheckTimers } from '../oslo/vip-check.ts';
+import { overriddenValues } from '../shared/timers.ts';
+import { vipCheckTimers } from '../shared/vip-check.ts';
 import { ADVERT, PRIORITY_STEP, TOP_PRIORITY } from './config.ts';
 
 const FILE = 'keepalived.conf';

@@ -13,7 +13,7 @@ import { keyRepository } from '../../resources/key-repository.ts';
 import { unit } from '../../resources/unit.ts';
 import { ADMIN_SECRET } from '../oslo/admin.ts';
 import { apiGroup } from '../oslo/api-group.ts';
-import { fasterChecks, silentServer } from '../oslo/balancer.ts';
+import { fasterChecks, silentServer } from '../shared/balancer.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { wsgiProgram } from '../oslo/wsgi-program.ts';

@@ -4,8 +4,8 @@ import type { ConfigTree } from '../../formats/config-tree.ts';
 import type { HostContext } from '../../model/component.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { MIDDLEWARE, cacheSection } from '../oslo/sections.ts';
-import { timer } from '../oslo/timers.ts';
-import type { TimerContext } from '../oslo/timers.ts';
+import { timer } from '../shared/timers.ts';
+import type { TimerContext } from '../shared/timers.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
 import type { WsgiProgram } from '../oslo/wsgi-program.ts';
 

@@ -16,10 +16,10 @@ import {
   stageCopy,
   stagedCopy,
   WORK_DIRECTORY,
-} from '../oslo/database-copy.ts';
-import { SCRATCH_SCRIPTS } from '../oslo/database-scratch.ts';
-import { keepStopped, letStart, MIRROR_IS_HERE } from '../oslo/mirror-halt.ts';
-import { DATABASES_ON_MIRROR as DATA, MIRROR_DIRECTORY, MIRROR_MARKS } from '../oslo/mirror-place.ts';
+} from '../shared/database-copy.ts';
+import { SCRATCH_SCRIPTS } from '../shared/database-scratch.ts';
+import { keepStopped, letStart, MIRROR_IS_HERE } from '../shared/mirror-halt.ts';
+import { DATABASES_ON_MIRROR as DATA, MIRROR_DIRECTORY, MIRROR_MARKS } from '../shared/mirror-place.ts';
 
 const NAME = 'mariadb';
 const HOURS = 3600;

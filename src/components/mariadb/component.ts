@@ -8,7 +8,7 @@ import type { MemberGroup } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { vipFor } from '../../model/vip.ts';
 import { configFile } from '../../resources/config-file.ts';
-import { databases, serverOptions } from '../oslo/mariadb.ts';
+import { databases, serverOptions } from '../shared/mariadb.ts';
 import {
   beforeOtherWork,
   mirroredDirectory,
@@ -17,9 +17,9 @@ import {
   runsWithMirror,
   takeOver,
   whereItRuns,
-} from '../oslo/mirror.ts';
-import { resourceId } from '../oslo/mirror-cib.ts';
-import { DATABASES_LEFT, DATABASES_ON_MIRROR } from '../oslo/mirror-place.ts';
+} from '../shared/mirror.ts';
+import { resourceId } from '../shared/mirror-cib.ts';
+import { DATABASES_LEFT, DATABASES_ON_MIRROR } from '../shared/mirror-place.ts';
 import { mariadbBackup } from './backup.ts';
 
 const NAME = 'mariadb';

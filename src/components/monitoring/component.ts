@@ -6,7 +6,7 @@ import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { directory, file } from '../../resources/file.ts';
-import { prometheusDaemon } from '../oslo/prometheus-daemon.ts';
+import { prometheusDaemon } from '../shared/prometheus-daemon.ts';
 import { MAIL_SECRET, alertmanagerYml, secretsIn } from './alertmanager.ts';
 import {
   ALERTMANAGER_PORT,

@@ -8,10 +8,10 @@ import { hostsWithRole } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
-import { agentHosts, distributed, withAgents } from '../oslo/networks.ts';
-import { OVS_AGENT, agentResources } from '../oslo/neutron-agents.ts';
+import { agentHosts, distributed, withAgents } from '../shared/networks.ts';
+import { OVS_AGENT, agentResources } from '../shared/neutron-agents.ts';
 import { CA_FILE } from '../oslo/sections.ts';
-import { vipAddress } from '../oslo/vips.ts';
+import { vipAddress } from '../shared/vips.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
 import { ADVERT_SECONDS, GATEWAY_CHECK_SECONDS, l3Failure } from './failure.ts';
 

@@ -3,7 +3,7 @@ import type { ClusterContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
-import { agentHosts, distributed } from '../oslo/networks.ts';
+import { agentHosts, distributed } from '../shared/networks.ts';
 
 /** Seconds between two adverts of the active router. */
 export const ADVERT_SECONDS = 2;

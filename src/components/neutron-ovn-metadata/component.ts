@@ -8,10 +8,10 @@ import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
-import { withOvn } from '../oslo/networks.ts';
-import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../oslo/ovn.ts';
+import { withOvn } from '../shared/networks.ts';
+import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../shared/ovn.ts';
 import { CA_FILE, concurrencySection, locks } from '../oslo/sections.ts';
-import { vipAddress } from '../oslo/vips.ts';
+import { vipAddress } from '../shared/vips.ts';
 
 const UNIT = 'neutron-ovn-metadata-agent';
 const NOTIFIES = [`unit:${UNIT}`];

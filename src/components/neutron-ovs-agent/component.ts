@@ -12,7 +12,7 @@ import { hostsWithRole } from '../../model/cluster.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule } from '../../model/failure.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
-import { distributed, withAgents } from '../oslo/networks.ts';
+import { distributed, withAgents } from '../shared/networks.ts';
 import {
   AGENT_REPORT_SECONDS,
   NEUTRON_CONF,
@@ -20,9 +20,9 @@ import {
   agentResources,
   agentSection,
   agentUnits,
-} from '../oslo/neutron-agents.ts';
-import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../oslo/open-vswitch.ts';
-import { bridgeMappings, providerBridges } from '../oslo/provider-networks.ts';
+} from '../shared/neutron-agents.ts';
+import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../shared/open-vswitch.ts';
+import { bridgeMappings, providerBridges } from '../shared/provider-networks.ts';
 import { concurrencySection, locks } from '../oslo/sections.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
 

@@ -8,14 +8,14 @@ import type { EndpointContribution, HostContext } from '../../model/component.ts
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
-import { BUSY } from '../oslo/balancer.ts';
+import { BUSY } from '../shared/balancer.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
-import { networkServiceHosts, withOvn } from '../oslo/networks.ts';
-import { agentUnits } from '../oslo/neutron-agents.ts';
+import { networkServiceHosts, withOvn } from '../shared/networks.ts';
+import { agentUnits } from '../shared/neutron-agents.ts';
 import { locks } from '../oslo/sections.ts';
 import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';

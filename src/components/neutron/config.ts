@@ -7,16 +7,16 @@ import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
-import { agentHosts, distributed, withAgents } from '../oslo/networks.ts';
+import { agentHosts, distributed, withAgents } from '../shared/networks.ts';
 import {
   AGENT_DOWN_SECONDS,
   AGENT_REPORT_SECONDS,
   agentSection,
   dhcpAgents,
   routerAgents,
-} from '../oslo/neutron-agents.ts';
-import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../oslo/ovn.ts';
-import { providerNetworks } from '../oslo/provider-networks.ts';
+} from '../shared/neutron-agents.ts';
+import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../shared/ovn.ts';
+import { providerNetworks } from '../shared/provider-networks.ts';
 import { MIDDLEWARE, POLICY, concurrencySection } from '../oslo/sections.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
 

@@ -12,7 +12,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 import { virtType } from '../../resources/virt-type.ts';
 import { locks } from '../oslo/sections.ts';
-import { REPORTS, timer } from '../oslo/timers.ts';
+import { REPORTS, timer } from '../shared/timers.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
 import { CEPH_SECRET, CEPH_UUID_SECRET, CONF, VIRT_TYPE_CONF, novaComputeConf } from './config.ts';
 import { computeIdentity } from './identity.ts';

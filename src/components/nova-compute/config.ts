@@ -8,7 +8,7 @@ import type { HostContext } from '../../model/component.ts';
 import { cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { cinderSection, clientSection, endpointSection, serviceUserSection } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
-import { REPORTS } from '../oslo/timers.ts';
+import { REPORTS } from '../shared/timers.ts';
 import { CEPH_FSID_SECRET, volumeStore } from '../../model/volume-store.ts';
 
 const NAME = 'nova';

@@ -6,7 +6,7 @@ import type { ClusterContext } from '../../model/component.ts';
 import type { HostView, Recovery, RecoveryOptions, RecoveryVerdict } from '../../model/recovery.ts';
 import { sh } from '../../remote/shell.ts';
 import { withInput } from '../../resources/script.ts';
-import { REPORTS } from '../oslo/timers.ts';
+import { REPORTS } from '../shared/timers.ts';
 
 const FILE = '/var/lib/nova/compute_id';
 /** Nova calls a service up until it was silent for service_down_time. */

@@ -11,7 +11,7 @@ import { directory, file, symlink } from '../../resources/file.ts';
 import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
 import { sh } from '../../remote/shell.ts';
-import { bracketed, tlsFiles } from '../oslo/ovn.ts';
+import { bracketed, tlsFiles } from '../shared/ovn.ts';
 import { CEPH_FSID_SECRET, VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';
 import { CEPH_SECRET, diskKeyId, sharesKeyOfVolumes, withCeph } from './config.ts';
 

@@ -7,7 +7,7 @@ import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
-import { datapathOf } from '../oslo/open-vswitch.ts';
+import { datapathOf } from '../shared/open-vswitch.ts';
 
 const NAME = 'hastack-taps';
 const PROGRAM = '/usr/local/lib/hastack/taps';

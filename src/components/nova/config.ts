@@ -12,7 +12,7 @@ import {
   serviceUserSection,
 } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
-import { REPORTS } from '../oslo/timers.ts';
+import { REPORTS } from '../shared/timers.ts';
 import { MIDDLEWARE, POLICY, cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { CONSOLE_PORT, METADATA_SECRET, NAME } from './names.ts';
 

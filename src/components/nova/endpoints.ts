@@ -1,6 +1,6 @@
 // What of Nova is reached through the balancers: the API, metadata for Neutron's agents, consoles for browsers.
 import type { EndpointContribution } from '../../model/component.ts';
-import { BUSY } from '../oslo/balancer.ts';
+import { BUSY } from '../shared/balancer.ts';
 import { API, API_PORT, CONSOLE, CONSOLE_PORT, METADATA, METADATA_PORT } from './names.ts';
 
 const COMMON = { mode: 'http', backendUse: 'internal', tls: true, balance: 'leastconn' } as const;

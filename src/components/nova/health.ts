@@ -2,7 +2,7 @@
 // Asked of the database member on the same host; a host without one leaves it to those that have.
 import type { HealthCheck, HostContext } from '../../model/component.ts';
 import { sh } from '../../remote/shell.ts';
-import { REPORTS, timer } from '../oslo/timers.ts';
+import { REPORTS, timer } from '../shared/timers.ts';
 import { CONDUCTOR, SCHEDULER } from './names.ts';
 
 export function reportsHealth(ctx: HostContext): readonly HealthCheck[] {

@@ -6,7 +6,7 @@
 import type { OptionTable } from '../../formats/config-tree.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { CA_FILE } from './sections.ts';
-import { vipAddress } from './vips.ts';
+import { vipAddress } from '../shared/vips.ts';
 
 /** All clients are on one server (single writer), so this is what the whole cluster has. */
 export const MAX_CONNECTIONS = 4096;

@@ -4,10 +4,10 @@ import type { EndpointContribution } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
-import { fasterChecks, silentServer } from './balancer.ts';
+import { fasterChecks, silentServer } from '../shared/balancer.ts';
 import { RPC_TIMEOUT } from './messaging.ts';
-import { timer } from './timers.ts';
-import type { TimerContext } from './timers.ts';
+import { timer } from '../shared/timers.ts';
+import type { TimerContext } from '../shared/timers.ts';
 
 interface Named {
   readonly id: string;

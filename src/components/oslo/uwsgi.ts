@@ -4,7 +4,7 @@
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import type { ClusterContext, Contributed, EndpointContribution } from '../../model/component.ts';
 import { workersOf } from './accounts.ts';
-import { CHECK } from './balancer.ts';
+import { CHECK } from '../shared/balancer.ts';
 
 /**
  * Where a service that is about to stop leaves its name. It then answers HAProxy's checks, told from requests of users

@@ -4,8 +4,8 @@
 import type { Backup, BackupStream, RestoreTarget } from '../../model/backup.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { sh } from '../../remote/shell.ts';
-import { stageFileProgram, stagedScript, stagePath } from '../oslo/backup-stage.ts';
-import { OVN_DATABASES } from '../oslo/ovn.ts';
+import { stageFileProgram, stagedScript, stagePath } from '../shared/backup-stage.ts';
+import { OVN_DATABASES } from '../shared/ovn.ts';
 import { localSocket } from './databases.ts';
 
 const SERVER = `unix:${localSocket('nb')}`;

@@ -5,8 +5,8 @@
 // would have to listen on every address. Manual: ovsdb-server(1), --config-file.
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import type { HostContext } from '../../model/component.ts';
-import { OVN_DATABASES, PROBE_INTERVAL_MS, bracketed, ovnRemote, tlsFiles } from '../oslo/ovn.ts';
-import type { OvnDatabase } from '../oslo/ovn.ts';
+import { OVN_DATABASES, PROBE_INTERVAL_MS, bracketed, ovnRemote, tlsFiles } from '../shared/ovn.ts';
+import type { OvnDatabase } from '../shared/ovn.ts';
 
 export const CERTIFICATE = 'ovn-central';
 

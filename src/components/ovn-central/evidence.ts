@@ -2,8 +2,8 @@
 // position of the last database they read. One script per host; it changes nothing.
 // Manual: ovsdb-server(1), cluster/status; ovsdb-tool(1), db-cid.
 import { UNIT_STATE } from '../../resources/unit-scripts.ts';
-import { OVN_DATABASES, OVN_DATABASE_NAMES } from '../oslo/ovn.ts';
-import type { OvnDatabase } from '../oslo/ovn.ts';
+import { OVN_DATABASES, OVN_DATABASE_NAMES } from '../shared/ovn.ts';
+import type { OvnDatabase } from '../shared/ovn.ts';
 import { controlSocket, databaseUnit } from './databases.ts';
 
 /** Beside a database that was founded anew: when, in seconds since 1970, and the id of its cluster. */

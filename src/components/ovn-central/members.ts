@@ -7,8 +7,8 @@ import type { MemberGroup, MemberState, MemberStep } from '../../model/member-gr
 import type { Script } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import { startUnitScript } from '../../resources/unit-scripts.ts';
-import { OVN_DATABASES, OVN_DATABASE_NAMES, bracketed } from '../oslo/ovn.ts';
-import type { OvnDatabase } from '../oslo/ovn.ts';
+import { OVN_DATABASES, OVN_DATABASE_NAMES, bracketed } from '../shared/ovn.ts';
+import type { OvnDatabase } from '../shared/ovn.ts';
 import { controlSocket, databaseUnit, localSocket } from './databases.ts';
 
 /**

@@ -7,8 +7,8 @@
 //     cluster. Only then are members that hold later changes possible, so it is said.
 // Manual: ovsdb(7), ovsdb-server(1), cluster commands; ovsdb-tool(1), cluster-to-standalone.
 import type { HostView, RecoveryOptions, RecoveryStep, RecoveryVerdict } from '../../model/recovery.ts';
-import { OVN_DATABASES, OVN_DATABASE_NAMES } from '../oslo/ovn.ts';
-import type { OvnDatabase } from '../oslo/ovn.ts';
+import { OVN_DATABASES, OVN_DATABASE_NAMES } from '../shared/ovn.ts';
+import type { OvnDatabase } from '../shared/ovn.ts';
 import type { OvnEvidence, RaftEvidence } from './evidence.ts';
 import type { OvnSteps } from './recovery-steps.ts';
 

@@ -2,7 +2,7 @@
 // looked after too: each remembers how long the log was that it read last, and refuses a newly founded database.
 import type { ClusterContext } from '../../model/component.ts';
 import type { HostView, Recovery, RecoveryOptions, RecoveryVerdict } from '../../model/recovery.ts';
-import { OVN_DATABASE_NAMES } from '../oslo/ovn.ts';
+import { OVN_DATABASE_NAMES } from '../shared/ovn.ts';
 import { READ_EVIDENCE, describeEvidence, parseEvidence } from './evidence.ts';
 import type { OvnEvidence } from './evidence.ts';
 import { raftAddress } from './members.ts';

@@ -4,7 +4,7 @@ import type { ClusterContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import { runOnce } from '../../resources/run.ts';
-import { OVN_DATABASE_NAMES, PROBE_INTERVAL_MS, ovnRemote, tlsOptions } from '../oslo/ovn.ts';
+import { OVN_DATABASE_NAMES, PROBE_INTERVAL_MS, ovnRemote, tlsOptions } from '../shared/ovn.ts';
 import { CERTIFICATE } from './databases.ts';
 
 /** They are asked before the databases are there, too: that is no error for the log of the host. We get what they say. */

@@ -8,10 +8,10 @@ import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import type { OvsValues } from '../../resources/ovs.ts';
 import { unit } from '../../resources/unit.ts';
-import { withOvn } from '../oslo/networks.ts';
-import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../oslo/open-vswitch.ts';
-import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../oslo/ovn.ts';
-import { bridgeMappings, providerBridges } from '../oslo/provider-networks.ts';
+import { withOvn } from '../shared/networks.ts';
+import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../shared/open-vswitch.ts';
+import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../shared/ovn.ts';
+import { bridgeMappings, providerBridges } from '../shared/provider-networks.ts';
 import { ovnHostFailure } from './failure.ts';
 
 const CERTIFICATE = 'ovn-controller';

@@ -4,8 +4,8 @@ import { hostsWithRole } from '../../model/cluster.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
-import { hasMirror } from '../oslo/mirror.ts';
-import { agentHosts, distributed, networkServiceHosts } from '../oslo/networks.ts';
+import { hasMirror } from '../shared/mirror.ts';
+import { agentHosts, distributed, networkServiceHosts } from '../shared/networks.ts';
 
 const MOVED: Interruption = {
   terms: [

@@ -11,9 +11,9 @@ import type { Cluster, NetworkUse } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { HastackError } from '../../model/error.ts';
 import { sha256Hex } from '../../lib/hash.ts';
-import { hasMirror } from '../oslo/mirror.ts';
-import { MIRROR_DIRECTORY } from '../oslo/mirror-place.ts';
-import { witnessOf } from '../oslo/witness.ts';
+import { hasMirror } from '../shared/mirror.ts';
+import { MIRROR_DIRECTORY } from '../shared/mirror-place.ts';
+import { witnessOf } from '../shared/witness.ts';
 
 export const COROSYNC_CONF = '/etc/corosync/corosync.conf';
 

@@ -7,7 +7,7 @@
 import type { ClusterContext } from '../../model/component.ts';
 import type { Recovery, RecoveryStep, RecoveryVerdict } from '../../model/recovery.ts';
 import { sh } from '../../remote/shell.ts';
-import { hasMirror } from '../oslo/mirror.ts';
+import { hasMirror } from '../shared/mirror.ts';
 import { stateOf } from './cluster-state.ts';
 import type { ClusterState, Failure, ResourceState } from './cluster-state.ts';
 import { readNodes, spokesman } from './evidence.ts';

@@ -8,7 +8,7 @@ import type { ClusterContext } from '../../model/component.ts';
 import type { Recovery, RecoveryOptions, RecoveryStep, RecoveryVerdict } from '../../model/recovery.ts';
 import { sh } from '../../remote/shell.ts';
 import { startUnitScript } from '../../resources/unit-scripts.ts';
-import { hasMirror } from '../oslo/mirror.ts';
+import { hasMirror } from '../shared/mirror.ts';
 import { ASK_CLUSTER, stateOf } from './cluster-state.ts';
 import { anyMember, readNodes, spokesman } from './evidence.ts';
 import type { NodeEvidence, NodeView } from './evidence.ts';

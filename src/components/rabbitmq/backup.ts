@@ -4,7 +4,7 @@
 // Importing adds and overwrites; what came later stays. Manual: https://www.rabbitmq.com/docs/definitions
 import type { Backup, BackupStream, RestoreTarget } from '../../model/backup.ts';
 import type { ClusterContext } from '../../model/component.ts';
-import { stageFileProgram, stagedScript, stagePath } from '../oslo/backup-stage.ts';
+import { stageFileProgram, stagedScript, stagePath } from '../shared/backup-stage.ts';
 
 type Where = Pick<BackupStream, 'hosts' | 'marks'>;
 

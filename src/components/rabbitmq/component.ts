@@ -12,8 +12,8 @@ import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
-import { isMirrored } from '../oslo/mirror.ts';
-import { overriddenValues } from '../oslo/timers.ts';
+import { isMirrored } from '../shared/mirror.ts';
+import { overriddenValues } from '../shared/timers.ts';
 import { apiLogin } from './api.ts';
 import { rabbitmqBackup } from './backup.ts';
 import {

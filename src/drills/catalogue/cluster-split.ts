@@ -1,6 +1,6 @@
 // Corosync of one controller hears the others on none of its links, while all its services do: the majority must fence it,
 // and it must fence nobody.
-import { hasMirror } from '../../components/oslo/mirror.ts';
+import { hasMirror } from '../../components/shared/mirror.ts';
 import { COROSYNC_PORT, linkUses } from '../../components/pacemaker/corosync.ts';
 import type { Drill } from '../drill.ts';
 import { fencedOnly } from '../faults/fencings.ts';

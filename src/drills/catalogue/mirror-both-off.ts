@@ -1,6 +1,6 @@
 // Both servers of a pair lose their power and come back five minutes apart. The one that comes first has the older data, and must
 // not serve them; with `:newer-first` it has all that was written, and serves alone. Nobody runs `recover`.
-import { hasMirror } from '../../components/oslo/mirror.ts';
+import { hasMirror } from '../../components/shared/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { servedAlone } from '../faults/kernel-log.ts';
 import { staggeredReturn } from '../faults/staggered-return.ts';

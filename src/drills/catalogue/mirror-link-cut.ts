@@ -1,5 +1,5 @@
 // The two servers of a pair hear nothing of each other any more, on any network. Everybody else reaches both.
-import { hasMirror } from '../../components/oslo/mirror.ts';
+import { hasMirror } from '../../components/shared/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { bothWrite } from '../faults/evidence.ts';
 import { mayBeFenced } from '../faults/fenced.ts';

@@ -1,5 +1,5 @@
 // The server of a pair that has the mirrored file system loses its interface to the others, and DRBD with it.
-import { witnessOf } from '../../components/oslo/witness.ts';
+import { witnessOf } from '../../components/shared/witness.ts';
 import type { Drill } from '../drill.ts';
 import { bothWrite } from '../faults/evidence.ts';
 import { mayBeFenced } from '../faults/fenced.ts';

@@ -1,5 +1,5 @@
 // Somebody has forced the server that stands by to serve, and both have written. hastack must say so, and must not decide.
-import { hasMirror } from '../../components/oslo/mirror.ts';
+import { hasMirror } from '../../components/shared/mirror.ts';
 import type { Drill, Placement } from '../drill.ts';
 import { noticed } from '../faults/evidence.ts';
 import { leavesItToPeople, splitBrain } from '../faults/split-brain.ts';

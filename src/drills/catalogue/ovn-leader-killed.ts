@@ -1,5 +1,5 @@
 // SIGKILL to the leader of OVN's southbound database: flows stay while another one is elected.
-import { hasMirror } from '../../components/oslo/mirror.ts';
+import { hasMirror } from '../../components/shared/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { killUnit } from '../faults/unit-faults.ts';
 

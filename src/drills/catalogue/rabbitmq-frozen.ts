@@ -1,5 +1,5 @@
 // SIGSTOP to RabbitMQ where the queue is led, for less than net_ticktime: longer would leave Mnesia partitioned.
-import { isMirrored } from '../../components/oslo/mirror.ts';
+import { isMirrored } from '../../components/shared/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { freezeUnit } from '../faults/unit-faults.ts';
 

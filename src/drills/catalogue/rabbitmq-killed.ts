@@ -1,5 +1,5 @@
 // SIGKILL to RabbitMQ where the queue is led: its peers see the connection close and elect at once.
-import { isMirrored } from '../../components/oslo/mirror.ts';
+import { isMirrored } from '../../components/shared/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { killUnit } from '../faults/unit-faults.ts';
 

@@ -1,5 +1,5 @@
 // Power cut of the host that leads a queue, under confirmed publishing from a client connected to it.
-import { isMirrored } from '../../components/oslo/mirror.ts';
+import { isMirrored } from '../../components/shared/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { powerOff } from '../faults/power-off.ts';
 

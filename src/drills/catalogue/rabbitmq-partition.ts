@@ -1,5 +1,5 @@
 // The member that leads the queue is cut off from the other members; clients reach all of them.
-import { isMirrored } from '../../components/oslo/mirror.ts';
+import { isMirrored } from '../../components/shared/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { partitionFrom } from '../faults/network-faults.ts';
 

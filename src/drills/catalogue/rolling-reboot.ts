@@ -1,6 +1,6 @@
 // Every host that the control plane needs is rebooted in turn under load, each when all was healthy again, as for a new
 // kernel: controllers, and balancers and members of the database or the broker that are on other hosts.
-import { hasMirror } from '../../components/oslo/mirror.ts';
+import { hasMirror } from '../../components/shared/mirror.ts';
 import type { Drill } from '../drill.ts';
 import { rebootInTurn } from '../faults/rolling-reboot.ts';
 

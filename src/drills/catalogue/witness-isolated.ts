@@ -1,5 +1,5 @@
 // The quorum device hears nobody and is heard by nobody, as when it is off: the members go on as they are.
-import { hasMirror } from '../../components/oslo/mirror.ts';
+import { hasMirror } from '../../components/shared/mirror.ts';
 import type { Drill, FaultContext } from '../drill.ts';
 import { noticed } from '../faults/evidence.ts';
 import { isolateHost } from '../faults/network-faults.ts';

@@ -1,6 +1,6 @@
 // DRBD gives the disk of a server up, as it does when that returns an error: it goes on with the other one's.
 // Manual: drbdsetup-8.4(8), detach, attach
-import { MIRROR } from '../../components/oslo/mirror-place.ts';
+import { MIRROR } from '../../components/shared/mirror-place.ts';
 import { sh } from '../../remote/shell.ts';
 import type { Fault } from './fault.ts';
 import { guardedFault } from './guarded.ts';

@@ -4,7 +4,7 @@
 //
 // The heal is the decision that only people may take: what the drill wrote is thrown away. On twins only; there is no timer.
 // Manual: DRBD 8.4 user's guide, "Manual split brain recovery"
-import { MIRROR, MIRROR_DEVICE } from '../../components/oslo/mirror-place.ts';
+import { MIRROR, MIRROR_DEVICE } from '../../components/shared/mirror-place.ts';
 import { sh } from '../../remote/shell.ts';
 import { mustRun } from '../hosts.ts';
 import type { DrillHosts } from '../hosts.ts';

@@ -1,6 +1,6 @@
 // What an interface carries on a host. One that becomes a port of a bridge of Open vSwitch loses its addresses, and with
 // them ssh and the VIPs: https://docs.openvswitch.org/en/latest/faq/issues/. The edge networks of hosts with the roles
-// network and compute are such ports (components/oslo/provider-networks.ts), and tunnels with datapath: netdev.
+// network and compute are such ports (components/shared/provider-networks.ts), and tunnels with datapath: netdev.
 // A VLAN of a port is an interface of its own: the kernel takes its packets out before the bridge sees them.
 import { listed } from '../../lib/text.ts';
 import type { Host } from '../../model/cluster.ts';

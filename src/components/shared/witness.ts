@@ -7,7 +7,7 @@ import type { Resource, ResourceId } from '../../model/resource.ts';
 import { sha256Hex } from '../../lib/hash.ts';
 import { sh } from '../../remote/shell.ts';
 import { runOnce } from '../../resources/run.ts';
-import { CA_FILE, TLS_DIRECTORY } from './sections.ts';
+import { CA_FILE, TLS_DIRECTORY } from '../oslo/sections.ts';
 
 export const QNETD_PORT = 5403;
 

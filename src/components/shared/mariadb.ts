@@ -4,8 +4,8 @@ import type { OptionTable } from '../../formats/config-tree.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { database, databaseUser } from '../../resources/mariadb.ts';
-import { MAX_CONNECTIONS } from './database.ts';
-import { CA_FILE, TLS_DIRECTORY } from './sections.ts';
+import { MAX_CONNECTIONS } from '../oslo/database.ts';
+import { CA_FILE, TLS_DIRECTORY } from '../oslo/sections.ts';
 
 /** `certificate`: name of the one that clients are shown. */
 export function serverOptions(certificate: string): OptionTable {

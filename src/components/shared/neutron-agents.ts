@@ -6,7 +6,7 @@ import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
-import { workerUnit } from './worker-group.ts';
+import { workerUnit } from '../oslo/worker-group.ts';
 
 export const NEUTRON_CONF = '/etc/neutron/neutron.conf';
 export const OVS_AGENT = 'neutron-openvswitch-agent';
