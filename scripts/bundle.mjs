@@ -5,31 +5,17 @@
 import { readFileSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import process from 'node:process';
-import { pathToFileURL } from 'node:url';
-import { setFlagsFromString } from 'node:v8';
 import { rolldown } from 'rolldown';
 
 const DAY = 24 * 3600 * 1000;
-const PART = '[name]-[hash].cjs';
-/** Characters. A smaller part is compiled as soon as its bytecode is read. */
-const LARGE = 10_000;
 const ROOT = resolve(import.meta.dirname, '..');
 const directory = resolve(process.argv[2] ?? join(ROOT, 'dist'));
 
-const parts = await build(
-  { input: 'src/main.ts', checks: { ineffectiveDynamicImport: false } },
-  { format: 'cjs', strict: true, dynamicImportInCjs: false, entryFileNames: PART, chunkFileNames: PART },
-);
 const output = [
-  ...parts,
   ...(await build({ input: 'src/lab/supervisor-main.ts' })),
   ...(await build({ input: { console: 'src/console/main.ts' }, platform: 'browser' }, { minify: true })),
-  ...(await build({ input: 'src/start/parts.ts' }, { entryFileNames: '[name].mjs' })),
+  ...(await build({ input: 'src/main.ts', checks: { ineffectiveDynamicImport: false } })),
 ];
-await keepBytecode(parts.filter(({ code }) => code.length > LARGE).map(({ fileName }) => join(directory, fileName)));
-// Last: whoever starts meanwhile gets the version before, whole.
-const define = { FIRST_PART: JSON.stringify(`./${parts.find(({ isEntry }) => isEntry).fileName}`) };
-output.push(...(await build({ input: { main: 'src/start/entry.ts' }, transform: { define } })));
 writeFileSync(join(directory, 'LICENSES.txt'), licences(output.flatMap(({ moduleIds }) => moduleIds)));
 removeOldParts(new Set(output.map(({ fileName }) => fileName)));
 
@@ -38,18 +24,6 @@ async function build(from, to = {}) {
   const written = await bundle.write({ dir: directory, format: 'esm', entryFileNames: '[name].js', ...to });
   await bundle.close();
   return written.output;
-}
-
-/** Of every function, not only of the outermost. V8 notes its flags in it: they are as at a start again by then. */
-async function keepBytecode(paths) {
-  const { scriptOf, bytecodeFile } = await import(pathToFileURL(join(directory, 'parts.mjs')).href);
-  for (const part of paths) {
-    setFlagsFromString('--no-lazy');
-    const script = scriptOf(part);
-    setFlagsFromString('--lazy');
-    const { path, content } = bytecodeFile(part, script);
-    writeFileSync(path, content);
-  }
 }
 
 /** What the licences of the packages ask for: their texts go with their code. */
@@ -72,6 +46,6 @@ function removeOldParts(current) {
   for (const name of readdirSync(directory)) {
     const path = join(directory, name);
     if (current.has(name)) utimesSync(path, now / 1000, now / 1000);
-    else if (/\.(?:c?js|bytecode)$/.test(name) && now - statSync(path).mtimeMs > DAY) rmSync(path);
+    else if (/\.c?js$/.test(name) && now - statSync(path).mtimeMs > DAY) rmSync(path);
   }
 }

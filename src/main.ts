@@ -1,3 +1,4 @@
+#!/usr/bin/env node
 // The program: gives the command line the real world (streams, files, clock, signals) and exits with its code.
 // A reader that closes the pipe is no error: the rest of the output is dropped and the command ends as it would.
 import { spawn } from 'node:child_process';
@@ -31,12 +32,14 @@ const world: World = {
   files: realFiles(),
   program: [process.execPath, fileURLToPath(new URL('main.js', import.meta.url))],
   attach,
-  expectBurst,
   version: readVersion,
   ...handleSignals(),
 };
 
-export async function main(): Promise<void> {
+// No top-level await: chunks that a command loads later may import this module, and would wait for it forever.
+void main();
+
+async function main(): Promise<void> {
   process.exitCode = await runCli(process.argv.slice(2), world);
 }
 
@@ -154,19 +157,6 @@ async function attach(argv: readonly string[]): Promise<number> {
     );
     child.once('close', (code, signal) => resolve(code ?? (signal === 'SIGKILL' ? KILLED : INTERRUPTED)));
   });
-}
-
-/**
- * The V8 of Node 20 has no quick optimiser: where each of many functions is hot once, it is done with one too late.
- * Simpler code and a heap that grows sooner save a tenth of the time. Other releases have other flags, and stay as they are.
- */
-async function expectBurst(): Promise<void> {
-  if (!process.versions.v8.startsWith('11.3.')) return;
-  const { setFlagsFromString } = await import('node:v8');
-  setFlagsFromString('--max-inlined-bytecode-size-cumulative=60');
-  setFlagsFromString('--no-turbo-loop-peeling');
-  setFlagsFromString('--semi-space-growth-factor=16');
-  setFlagsFromString('--heap-growing-percent=300');
 }
 
 /** package.json is beside src/ and dist/ alike. */

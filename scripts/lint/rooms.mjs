@@ -37,11 +37,10 @@ export const ROOMS = {
   server: { level: 5 },
 
   main: { level: 6 },
-  start: { level: 6 },
 };
 
 /** Rooms that may touch files, processes and sockets, and the ambient clock, timers and environment. */
-export const IO_ROOMS = ['remote', 'net', 'sources', 'store', 'lab', 'server', 'main', 'start'];
+export const IO_ROOMS = ['remote', 'net', 'sources', 'store', 'lab', 'server', 'main'];
 
 /** Single files outside those rooms that may: they are the edge of an otherwise pure room. */
 export const IO_FILES = ['spec/load.ts', 'spec/load-file.ts'];

@@ -15,9 +15,6 @@ import { prepareRun } from './run-input.ts';
 const FORMATS = ['text', 'json', 'sarif', 'junit', 'html'] as const;
 type Format = (typeof FORMATS)[number];
 
-/** Characters. Over a shorter file few rules run long enough to be optimised; the bundle of CAs in every /etc is shorter. */
-const LONG_FILE = 500_000;
-
 interface AuditFlags {
   readonly format?: Format;
   readonly output?: string;
@@ -85,7 +82,6 @@ async function auditPaths(call: Call<AuditFlags>, ...paths: readonly string[]): 
   if ('status' in input) return input.status;
   const { tree, inherent, unread = [] } = input;
   const assumed = { ...input.assumed, ...Object.fromEntries((flags.assume ?? []).map(assumption)) };
-  if (tree.files.some((file) => file.text.length > LONG_FILE)) await world.expectBurst?.();
   const estate = new Estate({ files: tree.files, links: tree.links, assumed });
   const baseline = flags.baseline === undefined ? undefined : await readBaseline(call, flags.baseline);
   const report = audit(estate, rules, { ...(baseline === undefined ? {} : { baseline }), inherent });

@@ -40,8 +40,6 @@ export interface World {
   readonly program: readonly string[];
   /** Runs a program that takes over the terminal; resolves with its exit status. */
   readonly attach: (argv: readonly string[]) => Promise<number>;
-  /** What follows computes for some seconds, and then the program ends. */
-  readonly expectBurst?: () => Promise<void>;
   readonly version: () => Promise<string>;
   /**
    * A signal that aborts on SIGINT, SIGTERM or SIGHUP. A command that asks for it is given time to stop cleanly

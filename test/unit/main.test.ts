@@ -202,7 +202,7 @@ it('--output writes into a pipe and through a link, and leaves both what they ar
 });
 
 describe('long inputs', () => {
-  it('audit finds the fault of every section, and V8 takes its flags without a word', async () => {
+  it('audit finds the fault of every section', async () => {
     const sections = Array.from(
       { length: 12_000 },
       (_, at) => `listen s${at}\n bind :${1000 + at}\n server a 10.0.0.1:80 chek\n`,
@@ -219,13 +219,4 @@ describe('long inputs', () => {
     writeFileSync(join(root, 'nova.log'), quiet + error);
     expect((await run('$H doctor nova.log')).out).toContain('nova.log:150001');
   });
-});
-
-it('V8 takes the bytecode of every large part of the build', async () => {
-  const code = `import { scriptOf } from './dist/parts.mjs';
-    for (const part of process.argv.slice(1)) console.log(scriptOf(part).cachedDataRejected)`;
-  const { out } = await run(
-    `${process.execPath} --input-type=module -e "${code}" $(find dist -name '*.cjs' -size +11k)`,
-  );
-  expect(out).toMatch(/^(?:false\n)+$/);
 });
