@@ -178,7 +178,7 @@ function connect(asked: Asked, router: string): Answer {
   const body = asked.body as unknown as Readonly<Record<string, string>>;
   const port = body['port_id'] === undefined ? undefined : one(asked, 'ports', body['port_id']);
   const network = port?.['network_id'] ?? one(asked, 'subnets', String(body['subnet_id']))['network_id'];
-  const side = port ?? insert(asked.state, 'ports', { name: '' });
+  const side = port ?? insert(asked.state, 'ports', { name: '', project_id: one(asked, 'routers', router).project_id });
   const subnet = body['subnet_id'] ?? rows(asked, 'subnets').find((each) => each['network_id'] === network)?.id;
   const fixed = [{ subnet_id: subnet }];
   Object.assign(side, { device_id: router, device_owner: 'network:router_interface', network_id: network, fixed_ips: fixed }); // prettier-ignore
@@ -259,7 +259,7 @@ const networkRoutes: readonly (readonly [string, Handler])[] = [
     table: 'ports',
     key: 'port',
     list: 'ports',
-    fields: () => ({ device_id: '', device_owner: '', fixed_ips: [] }),
+    fields: ({ who }) => ({ project_id: who?.project.id, device_id: '', device_owner: '', fixed_ips: [] }),
   }),
 ];
 

@@ -1,0 +1,194 @@
+// The one place that deletes or detaches anything in a cloud; the lint rule house/deletes keeps it so.
+// Being in a list proves nothing, since services show an administrator other projects' objects. Each object is read
+// again just before it is deleted, and its own fields must name the expected owner. If they do not, or are missing,
+// the call rejects with NotOwned and nothing has changed.
+import { isStatus } from './api-error.ts';
+import { OWNED_KINDS } from './owned-kinds.ts';
+import type { ApiObject, OwnedKind } from './owned-kinds.ts';
+import { listAll } from './pages.ts';
+import type { ApiCall, Service, Session } from './session.ts';
+
+interface Claims {
+  readonly project: string;
+  readonly mark: { readonly tag: string; readonly description: string };
+  /** The exact name. Accepted only for objects that no tenant can name. */
+  readonly adminName: string;
+}
+
+/** At least one claim. All that are given must hold. */
+export type Owner = Partial<Claims> & { [K in keyof Claims]: Pick<Claims, K> }[keyof Claims];
+
+interface Checked {
+  readonly owner: Owner;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface Target extends Checked {
+  readonly kind: OwnedKind;
+  readonly id: string;
+  /** Heat addresses a stack by name and id. */
+  readonly name?: string;
+  /** Reads the object, where the deleting token may not see its owner or who else uses it. */
+  readonly reader?: Session;
+  readonly deadlineMs?: number;
+}
+
+export class NotOwned extends Error {
+  constructor({ kind, id }: Pick<Target, 'kind' | 'id'>, reason: string) {
+    super(`refusing to remove ${kind} ${id}: ${reason}`);
+    this.name = 'NotOwned';
+  }
+}
+
+/** Resolves when the service has accepted the deletion, or the object is already gone. */
+export async function removeOwned(session: Session, target: Target): Promise<void> {
+  try {
+    const object = await assertOwned(session, target);
+    if (target.kind === 'network') await assertNoForeignFloatingIps(target.reader ?? session, target, object);
+    await session.request(OWNED_KINDS[target.kind].service, { ...callFor(target), method: 'DELETE' });
+  } catch (error) {
+    if (!isStatus(error, 404)) throw error;
+  }
+}
+
+/** The check alone, before an update that destroys something. Resolves with the object. */
+export async function assertOwned(session: Session, target: Target): Promise<ApiObject> {
+  const object = await read(target.reader ?? session, target);
+  const reason = whyNotOwned(target.kind, object, target.owner);
+  if (reason !== undefined) throw new NotOwned(target, reason);
+  return object;
+}
+
+/** Undefined: the object is the owner's. */
+export function whyNotOwned(kind: OwnedKind, object: ApiObject, owner: Owner): string | undefined {
+  const { projectOf, adminNamed } = OWNED_KINDS[kind];
+  const { project, mark, adminName } = owner;
+  if ((project ?? mark ?? adminName) === undefined) return 'no owner was given';
+  if (project !== undefined) {
+    const actual = projectOf?.(object);
+    if (typeof actual !== 'string' || actual === '') return 'the service does not say which project owns it';
+    if (actual !== project) return `it belongs to project ${actual}`;
+  }
+  if (mark !== undefined && !hasMark(kind, object, mark)) return "it does not have hastack's mark";
+  if (adminName !== undefined && (object['name'] !== adminName || adminNamed?.(object) !== true))
+    return 'its name does not prove that hastack created it';
+  return undefined;
+}
+
+interface RouterPort extends Checked {
+  readonly router: string;
+  readonly port: string;
+  /** Detaches only this subnet of a port that has several. */
+  readonly subnet?: string | undefined;
+}
+
+/** `owner` is the router's. Neutron deletes the port, so that must be in the same project, or be hastack's own. */
+export async function detachRouterPort(
+  session: Session,
+  { router, port, subnet, owner, signal }: RouterPort,
+): Promise<void> {
+  const { project_id: project } = await assertOwned(session, { kind: 'router', id: router, owner, signal });
+  const target = { kind: 'port', id: port, signal } as const;
+  const found = await read(session, target);
+  const marked =
+    found['project_id'] === session.projectId && /^Made by hastack for /.test(String(found['description']));
+  const reason = marked ? undefined : whyNotOwned('port', found, { project: String(project) });
+  if (reason !== undefined) throw new NotOwned(target, reason);
+  const body = subnet === undefined ? { port_id: port } : { subnet_id: subnet };
+  const path = pathOf('routers', router, 'remove_router_interface');
+  await session.request('network', { method: 'PUT', path, body, signal });
+}
+
+/** `owner` is the instance's. */
+export async function detachVolume(
+  session: Session,
+  { instance, volume, owner, signal }: Checked & { readonly instance: string; readonly volume: string },
+): Promise<void> {
+  await assertOwned(session, { kind: 'instance', id: instance, owner, signal });
+  const path = pathOf('servers', instance, 'os-volume_attachments', volume);
+  await session.request('compute', { method: 'DELETE', path, signal });
+}
+
+/** What has neither an owner field nor a place for a mark, and holds no data. */
+type Setting =
+  | {
+      readonly kind: 'role';
+      readonly project: string;
+      readonly holder: 'user' | 'group';
+      readonly id: string;
+      readonly role: string;
+    }
+  | { readonly kind: 'membership'; readonly group: string; readonly user: string }
+  | { readonly kind: 'key pair'; readonly user: string; readonly name: string }
+  | { readonly kind: 'compute quota'; readonly project: string }
+  | {
+      readonly kind: 'flavor property' | 'volume type property' | 'instance metadata';
+      readonly id: string;
+      readonly name: string;
+    };
+
+/** The caller has a record of having set it, or has checked the object that it is set on. */
+export async function removeSetting(session: Session, setting: Setting, signal?: AbortSignal): Promise<void> {
+  const [service, path] = addressOf(setting);
+  // From 2.10 on, Nova takes the user of a key pair; before, it would delete the caller's own.
+  const version = service === 'compute' ? { version: '2.10' } : {};
+  await session.request(service, { method: 'DELETE', path, signal, ...version });
+}
+
+function addressOf(setting: Setting): readonly [Service, string] {
+  switch (setting.kind) {
+    case 'role':
+      return ['identity', pathOf('projects', setting.project, `${setting.holder}s`, setting.id, 'roles', setting.role)];
+    case 'membership':
+      return ['identity', pathOf('groups', setting.group, 'users', setting.user)];
+    case 'key pair':
+      return ['compute', `${pathOf('os-keypairs', setting.name)}?user_id=${encodeURIComponent(setting.user)}`];
+    case 'compute quota':
+      return ['compute', pathOf('os-quota-sets', setting.project)];
+    case 'flavor property':
+      return ['compute', pathOf('flavors', setting.id, 'os-extra_specs', setting.name)];
+    case 'volume type property':
+      return ['volume', pathOf('types', setting.id, 'extra_specs', setting.name)];
+    case 'instance metadata':
+      return ['compute', pathOf('servers', setting.id, 'metadata', setting.name)];
+  }
+}
+
+async function read(session: Session, target: Omit<Target, 'owner'>): Promise<ApiObject> {
+  const { service, key } = OWNED_KINDS[target.kind];
+  const answer = await session.request<ApiObject>(service, callFor(target));
+  return key === undefined ? answer : ((answer[key] ?? {}) as ApiObject);
+}
+
+/** The request that reads one object. */
+export function callFor({ kind, id, name = '', signal, deadlineMs }: Omit<Target, 'owner'>): ApiCall {
+  const { path, version } = OWNED_KINDS[kind];
+  return {
+    path: `${path}${kind === 'stack' ? pathOf(name, id) : pathOf(id)}`,
+    signal,
+    ...(version === undefined ? {} : { version }),
+    ...(deadlineMs === undefined ? {} : { deadlineMs }),
+  };
+}
+
+/** An empty or dot segment would address the parent object. */
+function pathOf(...segments: readonly string[]): string {
+  if (segments.some((segment) => /^\.{0,2}$/.test(segment)))
+    throw new Error(`/${segments.join('/')} does not address one object`);
+  return segments.map((segment) => `/${encodeURIComponent(segment)}`).join('');
+}
+
+function hasMark(kind: OwnedKind, { tags, description }: ApiObject, mark: Claims['mark']): boolean {
+  const { markIn } = OWNED_KINDS[kind];
+  if (markIn === 'tags') return Array.isArray(tags) && tags.includes(mark.tag);
+  return markIn === 'description' && description === mark.description;
+}
+
+/** With an external network, Neutron deletes the unassociated floating IPs of every project. */
+async function assertNoForeignFloatingIps(session: Session, target: Target, network: ApiObject): Promise<void> {
+  if (network['router:external'] !== true) return;
+  const call = { path: `/floatingips?floating_network_id=${target.id}`, key: 'floatingips', signal: target.signal };
+  const all = await listAll<{ readonly project_id: string }>(session, 'network', call);
+  const foreign = all.find(({ project_id: project }) => project !== network['project_id']);
+  if (foreign !== undefined) throw new NotOwned(target, `project ${foreign.project_id} has a floating IP on it`);
+}
