@@ -2,9 +2,11 @@
 //   rooms    imports between the rooms of src/ look down (rooms.mjs)
 //   io       Node's I/O modules and the clients of services only in the rooms that are for it
 //   ambient  no clock, timer, randomness or process environment outside the edge: they are passed in
+//   deletes  destructive requests to OpenStack only in the ownership check (deletes.mjs)
 // test/unit/lint.test.ts plants a violation of each and proves that the lint sees it.
 import { dirname, join, relative, sep } from 'node:path';
 
+import { DESTRUCTIVE, mayDelete } from './deletes.mjs';
 import { AMBIENT_FILES, forbidden, IO_FILES, IO_MODULES, IO_ROOMS, NET_PACKAGES, roomOf } from './rooms.mjs';
 
 const AMBIENT_CALLS = {
@@ -108,4 +110,21 @@ const ambient = {
   },
 };
 
-export default { meta: { name: 'house' }, rules: { rooms, io, ambient } };
+const deletes = {
+  create(context) {
+    const from = pathInSource(context.filename);
+    if (from === undefined || mayDelete(from)) return {};
+    const check = (node, text) => {
+      const [found] = DESTRUCTIVE.exec(text) ?? [];
+      if (found !== undefined)
+        context.report({ node, message: `${found} bypasses the ownership check: use src/openstack/owned.ts` });
+    };
+    return {
+      Literal: (node) => typeof node.value === 'string' && check(node, node.value),
+      TemplateElement: (node) => check(node, node.value.raw),
+      Property: (node) => node.key.type === 'Identifier' && check(node, node.key.name),
+    };
+  },
+};
+
+export default { meta: { name: 'house' }, rules: { rooms, io, ambient, deletes } };

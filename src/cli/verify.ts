@@ -18,8 +18,9 @@ export const verifyCommand = command<VerifyFlags, [string]>({
   usage: '[--lab] [--clean] [--image FILE [--ssh-user NAME] [--flavor NAME]] [SPEC]',
   description: [
     'Logs in, makes a project with a user, network, router, image, instances and volume, reaches the instances from',
-    'outside and from each other, opens a console, moves an instance, runs a stack, logs in to the dashboard; then',
-    'removes all of it, also when something failed. Steps whose service is not deployed are skipped and said so.',
+    'outside and from each other, opens a console, migrates, snapshots and resizes an instance, runs a stack, logs in',
+    'to the dashboard; then removes all of it, also when something failed. Objects of other projects are never removed.',
+    'Steps whose service is not deployed are reported as skipped.',
     'Exit 1 when a step failed or something was left behind, 3 when the cloud could not be reached.',
   ].join('\n'),
   examples: [

@@ -1,5 +1,6 @@
 // Instances of all projects, as an administrator sees them, and what can be done with one. Compute API, microversion 2.64.
 // Manual: https://docs.openstack.org/api-ref/compute/#servers-servers
+import { removeSetting } from './owned.ts';
 import type { InstanceAct } from '../model/operator-act.ts';
 import { listAll } from './pages.ts';
 import type { Session } from './session.ts';
@@ -115,6 +116,6 @@ export async function noteOnInstance(
 ): Promise<void> {
   const path = `/servers/${encodeURIComponent(id)}/metadata`;
   const call = { version: VERSION };
-  if (value === undefined) await session.request('compute', { ...call, method: 'DELETE', path: `${path}/${key}` });
+  if (value === undefined) await removeSetting(session, { kind: 'instance metadata', id, name: key });
   else await session.request('compute', { ...call, method: 'POST', path, body: { metadata: { [key]: value } } });
 }

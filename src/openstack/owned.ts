@@ -82,21 +82,24 @@ interface RouterPort extends Checked {
   readonly subnet?: string | undefined;
 }
 
-/** `owner` is the router's. Neutron deletes the port, so that must be in the same project, or be hastack's own. */
-export async function detachRouterPort(
-  session: Session,
-  { router, port, subnet, owner, signal }: RouterPort,
-): Promise<void> {
+/** `owner` is the router's. */
+export async function detachRouterPort(session: Session, attached: RouterPort): Promise<void> {
+  await assertDetachable(session, attached);
+  const { router, port, subnet, signal } = attached;
+  const body = subnet === undefined ? { port_id: port } : { subnet_id: subnet };
+  const path = pathOf('routers', router, 'remove_router_interface');
+  await session.request('network', { method: 'PUT', path, body, signal });
+}
+
+/** Neutron deletes a detached port, so it must be in the router's project, or be hastack's own. */
+export async function assertDetachable(session: Session, { router, port, owner, signal }: RouterPort): Promise<void> {
   const { project_id: project } = await assertOwned(session, { kind: 'router', id: router, owner, signal });
   const target = { kind: 'port', id: port, signal } as const;
   const found = await read(session, target);
   const marked =
-    found['project_id'] === session.projectId && /^Made by hastack for /.test(String(found['description']));
+    found['project_id'] === session.projectId && String(found['description']).startsWith('Made by hastack for ');
   const reason = marked ? undefined : whyNotOwned('port', found, { project: String(project) });
   if (reason !== undefined) throw new NotOwned(target, reason);
-  const body = subnet === undefined ? { port_id: port } : { subnet_id: subnet };
-  const path = pathOf('routers', router, 'remove_router_interface');
-  await session.request('network', { method: 'PUT', path, body, signal });
 }
 
 /** `owner` is the instance's. */
@@ -181,7 +184,8 @@ function pathOf(...segments: readonly string[]): string {
 function hasMark(kind: OwnedKind, { tags, description }: ApiObject, mark: Claims['mark']): boolean {
   const { markIn } = OWNED_KINDS[kind];
   if (markIn === 'tags') return Array.isArray(tags) && tags.includes(mark.tag);
-  return markIn === 'description' && description === mark.description;
+  // Attributes may follow the mark: `; name=lan`.
+  return markIn === 'description' && `${String(description)}; `.startsWith(`${mark.description}; `);
 }
 
 /** With an external network, Neutron deletes the unassociated floating IPs of every project. */

@@ -1,5 +1,6 @@
 // Whole lists, however many pages a service makes of them. Each service tells in another way where the next one is:
 // `networks_links`, `volume_type_links`, `links.next` or `next`; only its path and query are followed, since the address may be an inner one.
+import { HastackError } from '../model/error.ts';
 import type { ApiCall, Service, Session } from './session.ts';
 
 export interface ListCall extends Pick<ApiCall, 'path' | 'version' | 'signal'> {
@@ -19,9 +20,19 @@ export async function listAll<T>(session: Session, service: Service, call: ListC
     const found = answer[key];
     if (Array.isArray(found)) items.push(...(found as readonly T[]));
     const next = nextOf(answer);
+    if (next === undefined && answer['truncated'] === true) throw truncated(key, items.length);
     path = next === undefined ? undefined : `${first.path.split('?')[0]}${queryOf(next)}`;
   }
+  if (path !== undefined) throw new Error(`${service}: the list of ${key} does not end after ${MOST_PAGES} pages`);
   return items;
+}
+
+function truncated(key: string, count: number): HastackError {
+  return new HastackError({
+    code: 'refused',
+    message: `Keystone truncated the list of ${key} after ${count} entries (list_limit)`,
+    hint: 'raise or remove list_limit in keystone.conf: hastack does not act on an incomplete list',
+  });
 }
 
 function nextOf(answer: Readonly<Record<string, unknown>>): string | undefined {

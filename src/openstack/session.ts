@@ -1,10 +1,11 @@
 // A log-in to the cloud as a user of it has one: a token for a project, the catalogue that came with it, and requests
 // to the services it lists, through the public endpoints. Every request has a deadline and a connection of its own.
 // Anything but 2xx rejects with ApiError; no answer rejects with a sentence that names service and address.
+// A token that has expired or was revoked is replaced by logging in again, once per request.
 // Upstream: https://docs.openstack.org/api-ref/identity/v3/ (password authentication, catalogue)
 import type { HttpAnswer, HttpClient, HttpRequest } from '../net/http.ts';
 import { networkErrorKind } from '../net/net-error.ts';
-import { ApiError } from './api-error.ts';
+import { ApiError, isStatus } from './api-error.ts';
 
 interface Place {
   /** `https://cloud.example.org:5000/v3` */
@@ -80,8 +81,14 @@ export async function openSession(
   login: Login | CredentialLogin,
   signal?: AbortSignal,
 ): Promise<Session> {
-  const { token, content } = await issueToken(client, login, signal);
+  const { token: first, content } = await issueToken(client, login, signal);
   const roots = rootsOf(content, login);
+  // By id: the project may be renamed meanwhile.
+  const again = 'project' in login ? { ...login, project: { id: content.project.id } } : login;
+  let token = first;
+  const renew = async (call: ApiCall): Promise<void> => {
+    ({ token } = await issueToken(client, again, call.signal));
+  };
   return {
     projectId: content.project.id,
     userId: content.user.id,
@@ -89,24 +96,43 @@ export async function openSession(
     request: async <T>(service: Service, call: ApiCall): Promise<T> => {
       const root = roots.get(service);
       if (root === undefined) throw new Error(`the catalogue has no public endpoint of ${TYPES[service].join(' or ')}`);
-      const sent = await exchange(client, `${service} ${call.method ?? 'GET'} ${call.path.split('?')[0]}`, {
-        method: call.method ?? 'GET',
-        url: `${root}${call.path}`,
-        headers: {
-          accept: 'application/json',
-          ...contentType(call),
-          ...version(service, call),
-          ...call.headers,
-          'x-auth-token': token,
-        },
-        ...(call.body === undefined ? {} : { body: JSON.stringify(call.body) }),
-        ...(call.bodyFile === undefined ? {} : { bodyFile: call.bodyFile }),
-        deadlineMs: call.deadlineMs ?? DEADLINE_MS,
-        signal: call.signal,
-      });
-      return (sent.body === '' ? undefined : JSON.parse(sent.body)) as T;
+      // A server that refuses an upload may close the connection before its 401 can be read.
+      if (call.bodyFile !== undefined) await renew(call);
+      const used = token;
+      try {
+        return await send<T>(client, { service, root, token }, call);
+      } catch (error) {
+        if (!isStatus(error, 401)) throw error;
+        if (token === used) await renew(call);
+        return send<T>(client, { service, root, token }, call);
+      }
     },
   };
+}
+
+interface Endpoint {
+  readonly service: Service;
+  readonly root: string;
+  readonly token: string;
+}
+
+async function send<T>(client: HttpClient, { service, root, token }: Endpoint, call: ApiCall): Promise<T> {
+  const sent = await exchange(client, `${service} ${call.method ?? 'GET'} ${call.path.split('?')[0]}`, {
+    method: call.method ?? 'GET',
+    url: `${root}${call.path}`,
+    headers: {
+      accept: 'application/json',
+      ...contentType(call),
+      ...version(service, call),
+      ...call.headers,
+      'x-auth-token': token,
+    },
+    ...(call.body === undefined ? {} : { body: JSON.stringify(call.body) }),
+    ...(call.bodyFile === undefined ? {} : { bodyFile: call.bodyFile }),
+    deadlineMs: call.deadlineMs ?? DEADLINE_MS,
+    signal: call.signal,
+  });
+  return (sent.body === '' ? undefined : JSON.parse(sent.body)) as T;
 }
 
 /** His name as Keystone writes it, and his roles in the project, with those that they imply. */

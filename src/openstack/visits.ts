@@ -2,6 +2,7 @@
 // who has a role there gets one. Roles that were given for that are taken back; those that were there stay.
 // Upstream: https://docs.openstack.org/api-ref/identity/v3/#roles
 import { isStatus } from './api-error.ts';
+import { removeSetting } from './owned.ts';
 import type { Session } from './session.ts';
 
 export type SessionIn = (project: string) => Promise<Session>;
@@ -19,19 +20,20 @@ export async function withVisits<T>(
   act: (enter: SessionIn) => Promise<T>,
 ): Promise<T> {
   const sessions = new Map<string, Promise<Session>>();
-  const given: string[] = [];
+  const given: { readonly project: string; readonly role: string }[] = [];
   const enter: SessionIn = async (project) => {
     const { roles } = await admin.request<{ readonly roles: readonly { readonly id: string }[] }>('identity', {
       path: '/roles?name=admin',
       signal,
     });
-    const path = `/projects/${project}/users/${admin.userId}/roles/${roles[0]?.id ?? ''}`;
+    const role = roles[0]?.id ?? '';
+    const path = `/projects/${project}/users/${admin.userId}/roles/${role}`;
     try {
       await admin.request('identity', { method: 'HEAD', path, signal });
     } catch (error) {
       if (!isStatus(error, 404)) throw error;
       await admin.request('identity', { method: 'PUT', path, signal });
-      given.push(path);
+      given.push({ project, role });
     }
     return sessionIn(project);
   };
@@ -43,6 +45,6 @@ export async function withVisits<T>(
     });
   } finally {
     // oxlint-disable-next-line no-await-in-loop
-    for (const path of given) await admin.request('identity', { method: 'DELETE', path });
+    for (const each of given) await removeSetting(admin, { kind: 'role', holder: 'user', id: admin.userId, ...each });
   }
 }

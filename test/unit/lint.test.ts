@@ -72,6 +72,18 @@ const PLANTED: readonly Planted[] = [
     bad: "export const y = process.env['HOME'];",
     good: "export const y = (env: { HOME?: string }): unknown => env['HOME'];",
   }),
+  planted('house(deletes)', 'operations/deletes.ts', {
+    bad: "export const y = { method: 'DELETE', path: '/shares/1' };",
+    good: "export const y = { method: 'GET', path: '/shares/1?status=DELETED' };",
+  }),
+  planted('house(deletes)', 'drills/detaches.ts', {
+    bad: 'export const y = (id: string): string => `/routers/${id}/remove_router_interface`;',
+    good: 'export const y = (id: string): string => `/routers/${id}/add_router_interface`;',
+  }),
+  planted('house(deletes)', 'flows/forces.ts', {
+    bad: 'export const y = { forceDelete: null };',
+    good: 'export const y = { confirmResize: null };',
+  }),
   planted('eslint(max-lines)', 'model/long.ts', {
     bad: `export const y = 1;\n${lines(400, '// text')}`,
     good: `export const y = 1;\n${lines(390, '// text')}`,

@@ -30,7 +30,9 @@ async function booting(states: readonly (string | number)[]) {
       if (method === 'POST') return answer(202, { server: { id: `made as ${JSON.parse(body ?? '').server.name}` } });
       if (method === 'DELETE') return answer(204);
       const state = left.length > 1 ? left.shift() : left[0];
-      return typeof state === 'number' ? answer(state) : answer(200, { server: { id: 'i', status: state } });
+      return typeof state === 'number'
+        ? answer(state)
+        : answer(200, { server: { id: 'i', tenant_id: 'p', status: state } });
     },
   };
   const login = { url: 'https://c/v3', user: 'u', password: 'p', project: { name: 'p' }, region: 'r' };
@@ -46,7 +48,8 @@ async function booting(states: readonly (string | number)[]) {
 it('succeeds when the instance is active, whatever looking failed meanwhile, and removes it', async () => {
   const { outcome, asked } = await booting(['BUILD', 503, 'BUILD', 'ACTIVE']);
   expect(outcome).toBeUndefined();
-  expect(asked.filter((each) => each.startsWith('GET'))).toHaveLength(4);
+  // Four while it boots, one for its owner.
+  expect(asked.filter((each) => each.startsWith('GET'))).toHaveLength(5);
   expect(asked.at(-1)).toBe('DELETE /v2.1/servers/made%20as%20boot-1');
 });
 

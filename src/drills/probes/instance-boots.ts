@@ -5,6 +5,7 @@ import type { Clock } from '../../model/clock.ts';
 import type { HttpClient } from '../../net/http.ts';
 import { networkErrorKind } from '../../net/net-error.ts';
 import { ApiError } from '../../openstack/api-error.ts';
+import { removeOwned } from '../../openstack/owned.ts';
 import { openSession, type Login, type Session } from '../../openstack/session.ts';
 import type { Outcome } from './keystone.ts';
 
@@ -38,9 +39,14 @@ export async function instanceBoots(
     try {
       const { server } = await user.request<Server>('compute', { ...asked(booted, name), deadlineMs });
       const outcome = await active({ user, clock, end }, server.id);
-      const removal = { method: 'DELETE', path: `/servers/${server.id}`, deadlineMs: REQUEST_MS } as const;
+      const removal = {
+        kind: 'instance',
+        id: server.id,
+        owner: { project: user.projectId },
+        deadlineMs: REQUEST_MS,
+      } as const;
       // Nobody waits for that. What is left is removed after the drill, with everything else of its name.
-      void user.request('compute', removal).catch(() => undefined);
+      void removeOwned(user, removal).catch(() => undefined);
       return outcome;
     } catch (error) {
       return error instanceof ApiError ? `http-${error.status}` : networkErrorKind(error);

@@ -5,18 +5,19 @@ import { openSession } from '../../openstack/session.ts';
 import { fakeCloud } from '../testing/fake-cloud.ts';
 import type { FakeCloud } from '../testing/fake-cloud.ts';
 import { insert, table } from '../testing/fake-state.ts';
-import { kind } from '../testing/fake-table.ts';
 import { fastClock } from '../testing/verify-bench.ts';
+import { markOf } from './mark.ts';
 import { removeProject } from './remove-project.ts';
 
 let cloud: FakeCloud;
 beforeEach(async () => {
-  cloud = await fakeCloud({ routes: kind('/volume/v3/[^/]+/snapshots', 'snapshots') });
+  cloud = await fakeCloud();
 });
 afterEach(async () => cloud.close());
 
 it('names what is left until it has gone', async () => {
-  const { id } = insert(cloud.state, 'projects', { name: 'old' });
+  const mark = markOf('campus');
+  const { id } = insert(cloud.state, 'projects', { name: 'old', tags: [mark.tag] });
   const instance = insert(cloud.state, 'servers', { name: 'web', project_id: id });
   insert(cloud.state, 'snapshots', { name: 'its', project_id: id });
   insert(cloud.state, 'snapshots', { name: 'of another', project_id: 'other' });
@@ -31,7 +32,7 @@ it('names what is left until it has gone', async () => {
     table(cloud.state, 'servers').delete(instance.id);
   };
   const found = { kind: 'project', key: 'Default/old', id, made: true, fields: {} } as const;
-  await removeProject({ session, clock: fastClock, signal: undefined }, { client, login, emit }, found);
+  await removeProject({ session, mark, clock: fastClock, signal: undefined }, { client, login, emit }, found);
   await client.close();
   expect(waits).toEqual([expect.stringMatching(/^waiting: project old to be empty: instance web /)]);
   expect([...table(cloud.state, 'snapshots').values()].map(({ name }) => name)).toEqual(['of another']);

@@ -3,9 +3,7 @@ import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import { objectName } from '../../model/cloud-objects.ts';
 import type { FoundObject } from '../../model/cloud-objects.ts';
 import type { Emit } from '../../model/event.ts';
-import { listAll } from '../../openstack/pages.ts';
-import type { Session } from '../../openstack/session.ts';
-import { errorText } from '../verify/error-text.ts';
+import { assertOwned } from '../../openstack/owned.ts';
 import { deleteProject, emptyProject, enterProject } from '../verify/sweep.ts';
 import type { Entry } from '../verify/sweep.ts';
 import type { Making } from './maker.ts';
@@ -15,13 +13,14 @@ const PERIOD_MS = 2000;
 const TELL_EVERY_MS = 5000;
 
 export async function removeProject(
-  { session: admin, clock, signal }: Pick<Making, 'session' | 'clock' | 'signal'>,
+  { session: admin, clock, mark, signal }: Pick<Making, 'session' | 'mark' | 'clock' | 'signal'>,
   { client, login, emit }: Pick<Entry, 'client' | 'login'> & { readonly emit: Emit },
   { id, key }: FoundObject,
 ): Promise<void> {
   const name = objectName({ kind: 'project', key });
   const started = clock.monotonic();
   let told = started;
+  await assertOwned(admin, { kind: 'project', id, owner: { mark }, signal });
   const session = await enterProject({ client, login, admin, project: id, signal });
   await waitUntil({
     clock,
@@ -31,10 +30,7 @@ export async function removeProject(
     what: `the ${name} to be empty`,
     hint: 'remove by hand what stays',
     probe: async (stop) => {
-      const left = [
-        ...(await removeSnapshots(session, stop)),
-        ...(await emptyProject({ admin, session, projectId: id, signal: stop })),
-      ];
+      const left = await emptyProject({ admin, session, projectId: id, signal: stop });
       if (left.length === 0) return ready(undefined);
       const now = clock.monotonic();
       if (now - told >= TELL_EVERY_MS) {
@@ -49,21 +45,5 @@ export async function removeProject(
       return notYet(left.join(', '));
     },
   });
-  await deleteProject({ admin, projectId: id, signal });
-}
-
-/** Cinder keeps a volume that has any. `session`: in the project. Resolves with those that were there. */
-async function removeSnapshots(session: Session, signal: AbortSignal): Promise<readonly string[]> {
-  if (!session.has('volume')) return [];
-  try {
-    const call = { path: '/snapshots', key: 'snapshots', signal };
-    const found = await listAll<{ readonly id: string; readonly status: string }>(session, 'volume', call);
-    for (const { id } of found.filter(({ status }) => status !== 'deleting'))
-      // oxlint-disable-next-line no-await-in-loop
-      await session.request('volume', { method: 'DELETE', path: `/snapshots/${id}`, signal });
-    return found.map(({ id }) => `snapshot ${id}`);
-  } catch (error) {
-    signal.throwIfAborted();
-    return [`snapshot: ${errorText(error)}`];
-  }
+  await deleteProject({ admin, projectId: id, owner: { mark }, signal });
 }

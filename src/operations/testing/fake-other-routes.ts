@@ -1,7 +1,7 @@
-// Networks, images, volumes and stacks of the fake cloud; see fake-routes.ts.
-import { insert, Refusal, table } from './fake-state.ts';
+// Networks of the fake cloud; see fake-routes.ts.
+import { insert, table } from './fake-state.ts';
 import type { Handler } from './fake-state.ts';
-import { ID, kind, listed, one, project, rows, word } from './fake-table.ts';
+import { ID, kind, one, project, rows, word } from './fake-table.ts';
 
 export const OTHER_ROUTES: readonly (readonly [string, Handler])[] = [
   ...kind('/network/v2.0/networks', 'networks', {
@@ -66,71 +66,4 @@ export const OTHER_ROUTES: readonly (readonly [string, Handler])[] = [
       rows(asked, 'servers').some((row) => row['port'] === id) ? 'an instance has it' : undefined,
   }),
   ...kind('/network/v2.0/floatingips', 'floatingips', { fields: () => ({ floating_ip_address: '203.0.113.100' }) }),
-
-  [
-    'POST /image/v2/images',
-    (asked) => {
-      const row = insert(asked.state, 'images', { ...asked.body, owner: project(asked), status: 'queued' } as never);
-      return { status: 201, body: row };
-    },
-  ],
-  [
-    `PUT /image/v2/images/${ID}/file`,
-    (asked, id = '') => {
-      Object.assign(one(asked, 'images', id), { status: 'active', size: asked.raw.length });
-      return { status: 204 };
-    },
-  ],
-  [`GET /image/v2/images/${ID}`, (asked, id = '') => ({ status: 200, body: one(asked, 'images', id) })],
-  ...kind('/image/v2/images', 'images'),
-
-  [
-    `POST /volume/v3/${ID}/volumes`,
-    (asked) => {
-      const row = insert(asked.state, 'volumes', {
-        name: String(asked.body['volume']?.['name']),
-        project_id: project(asked),
-        status: 'available',
-      });
-      return { status: 202, body: { volume: row } };
-    },
-  ],
-  [`GET /volume/v3/${ID}/volumes`, (asked) => ({ status: 200, body: { volumes: listed(asked, 'volumes', {}) } })],
-  [
-    `GET /volume/v3/${ID}/volumes/${ID}`,
-    (asked, _project, id = '') => ({ status: 200, body: { volume: one(asked, 'volumes', id) } }),
-  ],
-  [
-    `DELETE /volume/v3/${ID}/volumes/${ID}`,
-    (asked, _project, id = '') => {
-      if (one(asked, 'volumes', id)['status'] !== 'available')
-        throw new Refusal(400, 'Volume status must be available or error');
-      table(asked.state, 'volumes').delete(id);
-      return { status: 202 };
-    },
-  ],
-
-  [
-    `POST /orchestration/v1/${ID}/stacks`,
-    (asked) => {
-      const name = word(asked, 'stack_name');
-      const row = insert(asked.state, 'stacks', { name, project_id: project(asked) });
-      Object.assign(row, { stack_name: name, project: project(asked), stack_status: 'CREATE_COMPLETE' });
-      insert(asked.state, 'networks', { name, project_id: project(asked) });
-      return { status: 201, body: { stack: row } };
-    },
-  ],
-  [`GET /orchestration/v1/${ID}/stacks`, (asked) => ({ status: 200, body: { stacks: listed(asked, 'stacks', {}) } })],
-  [
-    `GET /orchestration/v1/${ID}/stacks/${ID}/${ID}`,
-    (asked, _project, _name, id = '') => ({ status: 200, body: { stack: one(asked, 'stacks', id) } }),
-  ],
-  [
-    `DELETE /orchestration/v1/${ID}/stacks/${ID}/${ID}`,
-    (asked, _project, name, id = '') => {
-      table(asked.state, 'stacks').delete(one(asked, 'stacks', id).id);
-      for (const row of rows(asked, 'networks')) if (row.name === name) table(asked.state, 'networks').delete(row.id);
-      return { status: 204 };
-    },
-  ],
 ];

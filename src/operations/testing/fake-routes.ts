@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { ALL_SERVICES, insert, Refusal, table } from './fake-state.ts';
 import { adminOnly, ID, kind, listed, mayAdminister, one, project, rows } from './fake-table.ts';
 import { OTHER_ROUTES } from './fake-other-routes.ts';
+import { STORAGE_ROUTES } from './fake-storage-routes.ts';
 import type { Answer, Asked, CloudState, Handler, Row } from './fake-state.ts';
 
 /** How often an instance is looked at before it is there, and before it is gone. */
@@ -66,6 +67,7 @@ function shown(row: Row) {
   return {
     id: row.id,
     name: row.name,
+    tenant_id: row.project_id,
     status: row['status'],
     'OS-EXT-SRV-ATTR:host': row['host'],
     'OS-EXT-STS:task_state': row['task'],
@@ -75,7 +77,7 @@ function shown(row: Row) {
 function boot(asked: Asked): Answer {
   const given = asked.body['server'] ?? {};
   one(asked, 'images', String(given['imageRef']));
-  one(asked, 'flavors', String(given['flavorRef']));
+  const flavor = one(asked, 'flavors', String(given['flavorRef']));
   const [{ port }] = given['networks'] as [{ port: string }];
   const group = String(asked.body['os:scheduler_hints']?.['group']);
   const taken = new Set(
@@ -92,12 +94,29 @@ function boot(asked: Asked): Answer {
     project_id: project(asked),
     host,
     group,
+    flavor,
     port,
     task: null,
     looks: 0,
     ...status,
   });
   return { status: 202, body: { server: { id: row.id } } };
+}
+
+function serverAction(asked: Asked, id = ''): Answer {
+  const row = server(asked, id);
+  const { createImage, resize } = asked.body;
+  if (createImage !== undefined) {
+    const image = { name: String(createImage['name']), owner: project(asked), status: 'active', size: 2 ** 30 };
+    return { status: 202, body: { image_id: insert(asked.state, 'images', image).id } };
+  }
+  if (resize !== undefined)
+    Object.assign(row, { status: 'VERIFY_RESIZE', flavor: one(asked, 'flavors', String(resize['flavorRef'])) });
+  else if ('confirmResize' in asked.body) row['status'] = 'ACTIVE';
+  else if ('lock' in asked.body) row['locked'] = true;
+  else if (mayAdminister(asked)) Object.assign(row, { task: 'migrating', looks: 0 });
+  else throw new Refusal(403, 'you are not authorised to do this');
+  return { status: 202 };
 }
 
 const FORM = (token: string, said = ''): string =>
@@ -230,6 +249,7 @@ export const ROUTES: readonly (readonly [string, Handler])[] = [
     `DELETE /compute/v2.1/servers/${ID}`,
     (asked, id = '') => {
       const row = server(asked, id);
+      if (row['locked'] === true && !mayAdminister(asked)) throw new Refusal(409, 'the instance is locked');
       if (row['task'] !== 'deleting') Object.assign(row, { task: 'deleting', looks: 0 });
       return { status: 204 };
     },
@@ -246,13 +266,7 @@ export const ROUTES: readonly (readonly [string, Handler])[] = [
       },
     }),
   ],
-  [
-    `POST /compute/v2.1/servers/${ID}/action`,
-    adminOnly((asked, id = '') => {
-      Object.assign(server(asked, id), { task: 'migrating', looks: 0 });
-      return { status: 202 };
-    }),
-  ],
+  [`POST /compute/v2.1/servers/${ID}/action`, serverAction],
   ['GET /compute/v2.1/os-migrations', () => ({ status: 200, body: { migrations: [] } })],
   [
     `POST /compute/v2.1/servers/${ID}/os-volume_attachments`,
@@ -273,6 +287,7 @@ export const ROUTES: readonly (readonly [string, Handler])[] = [
   ],
 
   ...OTHER_ROUTES,
+  ...STORAGE_ROUTES,
   ['GET /dashboard/', () => ({ status: 302, headers: { location: '/dashboard/auth/login/?next=/dashboard/' } })],
   [
     'GET /dashboard/auth/login/',

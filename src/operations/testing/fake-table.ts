@@ -12,6 +12,13 @@ export function one(asked: Asked, name: string, id: string): Row {
   return found;
 }
 
+/** To a member, another project's object does not exist. An administrator reaches it by id in every service. */
+export function own(asked: Asked, name: string, id: string): Row {
+  const row = one(asked, name, id);
+  if ((row['owner'] ?? row.project_id) === project(asked) || mayAdminister(asked)) return row;
+  throw new Refusal(404, `${name} ${id} could not be found`);
+}
+
 export function mayAdminister({ who, state }: Asked): boolean {
   const grants = [...table(state, 'grants').values()];
   return grants.some(({ name }) => name === `${who?.project.id} ${who?.user.name} admin`);
@@ -43,11 +50,17 @@ export function kind(root: string, name: string, options: KindOptions = {}): rea
         return { status: 201, body: { [key]: row } };
       }),
     ],
-    [`GET ${root}/${ID}`, (asked, id) => ({ status: 200, body: { [key]: one(asked, name, id ?? '') } })],
+    [
+      `GET ${root}/${ID}`,
+      (asked, id = '') => {
+        const row = own(asked, name, id);
+        return { status: 200, body: { [key]: { ...row, ...options.shown?.(asked, row) } } };
+      },
+    ],
     [
       `DELETE ${root}/${ID}`,
       guard((asked, id) => {
-        const row = one(asked, name, id ?? '');
+        const row = own(asked, name, id ?? '');
         const why = options.keeps?.(asked, row);
         if (why !== undefined) throw new Refusal(409, why);
         table(asked.state, name).delete(row.id);
@@ -62,6 +75,8 @@ interface KindOptions {
   readonly list?: string;
   readonly admin?: boolean;
   readonly fields?: (asked: Asked, given: Record<string, unknown>) => Record<string, unknown>;
+  /** Fields that only the view of one object has. */
+  readonly shown?: (asked: Asked, row: Row) => Record<string, unknown>;
   readonly keeps?: (asked: Asked, row: Row) => string | undefined;
 }
 
@@ -73,7 +88,9 @@ export function listed(asked: Asked, name: string, _options: KindOptions): reado
     everybody || name === 'flavors'
       ? all
       : all.filter((row) => row.project_id === project(asked) || row['router:external'] === true);
-  const wanted = [...asked.query].filter(([field]) => ['router:external', 'network_id', 'device_id'].includes(field));
+  const wanted = [...asked.query].filter(([field]) =>
+    ['router:external', 'network_id', 'floating_network_id', 'device_id'].includes(field),
+  );
   return seen.filter((row) => wanted.every(([field, value]) => String(row[field]) === value));
 }
 

@@ -41,6 +41,7 @@ async function findRuns({ client, admin, signal }: LeftoverOptions): Promise<rea
     return await runsThatLeft(await openSession(client, admin, signal), signal);
   } catch (cause) {
     signal?.throwIfAborted();
+    if (cause instanceof HastackError) throw cause;
     if (cause instanceof ApiError) return [];
     throw new HastackError({
       code: 'unreachable',

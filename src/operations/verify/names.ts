@@ -2,6 +2,9 @@
 // The run id begins with its time (store/journal.ts): how old a leftover is can be read off its name.
 const PREFIX = 'hastack-verify-';
 
+/** The description of a verification's project. */
+export const PROJECT_DESCRIPTION = 'hastack verify';
+
 export function verifyName(runId: string, what?: string): string {
   return what === undefined ? `${PREFIX}${runId}` : `${PREFIX}${runId}-${what}`;
 }

@@ -8,6 +8,8 @@ import { flavorStep, instancesStep, keyStep } from './steps/instances.ts';
 import { migrationStep } from './steps/migration.ts';
 import { networkStep, routerStep, securityGroupStep } from './steps/networks.ts';
 import { betweenStep, floatingAddressStep, outsideStep, outwardStep } from './steps/reach.ts';
+import { resizeStep } from './steps/resize.ts';
+import { snapshotStep } from './steps/snapshot.ts';
 import { stackStep } from './steps/stack.ts';
 import { attachStep, detachStep, volumeStep } from './steps/volume.ts';
 
@@ -31,6 +33,8 @@ export const VERIFY_STEPS: readonly VerifyStep[] = [
   attachStep,
   migrationStep,
   detachStep,
+  snapshotStep,
+  resizeStep,
   stackStep,
   dashboardStep,
 ];

@@ -1,5 +1,19 @@
-// What a verification can leave, in the order in which it must go: how each is found and how it is removed.
-// Project kinds: all that a project of ours owns. Cloud kinds: what belongs to no project, found by its name.
+// What a project is emptied of, in dependency order, and what a verification creates outside its project.
+// Lists only find candidates: openstack/owned.ts checks each object before it is deleted. A member's token deletes
+// wherever it can, so that the service enforces the project's boundary too.
+import { isStatus } from '../../openstack/api-error.ts';
+import { OWNED_KINDS } from '../../openstack/owned-kinds.ts';
+import type { ApiObject, OwnedKind } from '../../openstack/owned-kinds.ts';
+import {
+  assertDetachable,
+  assertOwned,
+  detachRouterPort,
+  removeOwned,
+  removeSetting,
+  whyNotOwned,
+} from '../../openstack/owned.ts';
+import type { Owner, Target } from '../../openstack/owned.ts';
+import { listAll } from '../../openstack/pages.ts';
 import type { Service, Session } from '../../openstack/session.ts';
 import { COMPUTE_VERSION } from './steps/instances.ts';
 
@@ -11,7 +25,7 @@ export interface Item {
 export interface Where {
   /** In the administrator's own project. */
   readonly admin: Session;
-  /** The administrator in the project that is emptied. */
+  /** A member of the project that is emptied. */
   readonly session: Session;
   readonly projectId: string;
   readonly signal?: AbortSignal | undefined;
@@ -26,191 +40,174 @@ export interface Kind {
 
 export const PROJECT_KINDS: readonly Kind[] = [
   {
-    name: 'stack',
-    service: 'orchestration',
-    // Heat shows an administrator the stacks of every project, and names the project of each.
-    list: async ({ session, projectId, signal }) => {
-      const { stacks } = await session.request<{
-        readonly stacks: readonly { readonly id: string; readonly stack_name: string; readonly project?: string }[];
-      }>('orchestration', { path: '/stacks', signal });
-      return stacks.filter(({ project }) => project === projectId).map(({ id, stack_name: name }) => ({ id, name }));
-    },
-    remove: ({ session, signal }, { id, name }) =>
-      session.request('orchestration', { method: 'DELETE', path: `/stacks/${name}/${id}`, signal }),
+    ...projectKind('stack', 'show_hidden=true'),
+    // Never retried as administrator: Heat deletes whatever the tenant's template names with the caller's rights.
+    remove: async (where, item) => removeOwned(where.session, targetIn(where, 'stack', item)),
   },
-  owned('floating address', 'floatingips'),
-  { ...inProject({ name: 'instance', service: 'compute', path: '/servers', key: 'servers' }), remove: removeInstance },
-  inProject({ name: 'server group', service: 'compute', path: '/os-server-groups', key: 'server_groups' }),
-  inProject({ name: 'volume', service: 'volume', path: '/volumes', key: 'volumes' }),
-  { ...owned('router', 'routers'), remove: removeRouter },
+  neutronKind('floating IP'),
+  { ...projectKind('instance'), remove: removeInstance },
+  projectKind('server group'),
+  projectKind('volume backup'),
+  projectKind('volume snapshot'),
+  projectKind('volume'),
+  { ...neutronKind('router'), remove: removeRouter },
   {
-    ...owned('port', 'ports'),
+    ...projectKind('port'),
     // Ports of routers, DHCP and metadata go with what they serve.
     list: async (where) =>
-      (await ownedBy(where, 'ports')).filter(({ device_owner: owner }) => !owner?.startsWith('network:')),
+      (await listAsAdmin(where, 'port', `project_id=${where.projectId}`)).filter(
+        (port) => !String(port['device_owner']).startsWith('network:'),
+      ),
   },
-  owned('network', 'networks'),
-  owned('security group', 'security-groups'),
+  neutronKind('network'),
   {
-    name: 'image',
-    service: 'image',
-    list: async ({ admin, projectId, signal }) => {
-      const { images } = await admin.request<{ readonly images: readonly (Item & { readonly owner: string })[] }>(
-        'image',
-        { path: `/images?owner=${projectId}`, signal },
-      );
-      return images.filter(({ owner }) => owner === projectId);
-    },
-    remove: ({ admin, signal }, { id }) => admin.request('image', { method: 'DELETE', path: `/images/${id}`, signal }),
+    ...projectKind('security group'),
+    // Asked for a project's groups, Neutron recreates its default one, which only an administrator may delete.
+    list: async (where) => listAsAdmin(where, 'security group', 'fields=id&fields=name&fields=project_id'),
+    remove: async (where, item) => removeOwned(where.admin, targetIn(where, 'security group', item)),
   },
+  { ...projectKind('image'), list: listImages },
 ];
 
 export const CLOUD_KINDS: readonly Kind[] = [
+  cloudKind('flavor', 'is_public=None', ({ name }) => ({ adminName: name })),
   {
-    name: 'flavor',
-    service: 'compute',
-    list: async ({ admin, signal }) => {
-      const { flavors } = await admin.request<{ readonly flavors: readonly Item[] }>('compute', {
-        path: '/flavors?is_public=None',
-        signal,
-      });
-      return flavors;
-    },
-    remove: ({ admin, signal }, { id }) =>
-      admin.request('compute', { method: 'DELETE', path: `/flavors/${id}`, signal }),
-  },
-  {
+    // A tenant can make a network external through RBAC, and give it any name.
+    ...cloudKind('network', 'router:external=true', (_item, admin) => ({ project: admin.projectId })),
     name: 'external network',
-    service: 'network',
-    list: async ({ admin, signal }) => {
-      const { networks } = await admin.request<{ readonly networks: readonly Item[] }>('network', {
-        path: '/networks?router:external=true',
-        signal,
-      });
-      return networks;
-    },
-    remove: ({ admin, signal }, { id }) =>
-      admin.request('network', { method: 'DELETE', path: `/networks/${id}`, signal }),
   },
-  {
-    name: 'user',
-    service: 'identity',
-    list: async ({ admin, signal }) => {
-      const { users } = await admin.request<{ readonly users: readonly Item[] }>('identity', {
-        path: '/users',
-        signal,
-      });
-      return users;
-    },
-    remove: removeUser,
-  },
+  { ...cloudKind('user', 'domain_id=default', ({ name }) => ({ adminName: name })), remove: removeUser },
 ];
 
-interface InProject {
-  readonly name: string;
-  readonly service: Service;
-  readonly path: string;
-  readonly key: string;
+type Listed = Item & ApiObject;
+
+interface Listing {
+  readonly query: string;
+  readonly signal?: AbortSignal | undefined;
 }
 
-/** Lists that show the project of the token. */
-function inProject({ name, service, path, key }: InProject): Kind {
-  const version = service === 'compute' ? { version: COMPUTE_VERSION } : {};
-  return {
-    name,
+/** Every page of what this token is shown. */
+export async function listKind(
+  session: Session,
+  kind: OwnedKind,
+  { query, signal }: Listing,
+): Promise<readonly Listed[]> {
+  const { service, path, key = kind, version } = OWNED_KINDS[kind];
+  const found = await listAll<{ readonly id: string; readonly name?: string | null; readonly stack_name?: string }>(
+    session,
     service,
-    list: async ({ session, signal }) => {
-      const found = await session.request<Readonly<Record<string, readonly Item[]>>>(service, {
-        path,
-        signal,
-        ...version,
-      });
-      return (found[key] ?? []).map(({ id, name: own }) => ({ id, name: own ?? '' }));
+    {
+      path: query === '' ? path : `${path}?${query}`,
+      key: `${key}s`,
+      signal,
+      ...(version === undefined ? {} : { version }),
     },
-    remove: ({ session, signal }, { id }) =>
-      session.request(service, { method: 'DELETE', path: `${path}/${id}`, signal, ...version }),
-  };
+  );
+  return found.map((item) => ({ ...item, name: item.stack_name ?? item.name ?? '' }));
 }
 
-interface Owned extends Item {
-  readonly project_id: string;
-  readonly device_owner?: string;
-}
-
-/** Floating addresses have no name. */
-type ListedOwned = Omit<Owned, 'name'> & { readonly name?: string };
-
-/** Neutron shows an administrator everybody's. */
-function owned(name: string, collection: string): Kind {
+function projectKind(kind: OwnedKind, query = ''): Kind {
+  const { service, projectOf } = OWNED_KINDS[kind];
   return {
-    name,
-    service: 'network',
-    list: async (where) => ownedBy(where, collection),
-    remove: ({ admin, signal }, { id }) =>
-      admin.request('network', { method: 'DELETE', path: `/${collection}/${id}`, signal }),
+    name: kind,
+    service,
+    // The short lists of Nova and Cinder name no owner; such an item stays a candidate.
+    list: async ({ session, projectId, signal }) =>
+      (await listKind(session, kind, { query, signal })).filter(
+        (item) => (projectOf?.(item) ?? projectId) === projectId,
+      ),
+    remove: async (where, item) => removeAsMember(where, targetIn(where, kind, item)),
   };
 }
 
-/** Not filtered by the server: asked for the security groups of a project, it would make its default one anew. */
-async function ownedBy({ admin, projectId, signal }: Where, collection: string): Promise<readonly Owned[]> {
-  const found = await admin.request<Readonly<Record<string, readonly ListedOwned[]>>>('network', {
-    path: `/${collection}`,
-    signal,
-  });
-  return (found[collection.replaceAll('-', '_')] ?? [])
-    .filter(({ project_id: owner }) => owner === projectId)
-    .map((item) => ({ ...item, name: item.name ?? '' }));
+function neutronKind(kind: OwnedKind): Kind {
+  return { ...projectKind(kind), list: async (where) => listAsAdmin(where, kind, `project_id=${where.projectId}`) };
+}
+
+function cloudKind(kind: OwnedKind, query: string, ownerOf: (item: Item, admin: Session) => Owner): Kind {
+  return {
+    name: kind,
+    service: OWNED_KINDS[kind].service,
+    list: async ({ admin, signal }) =>
+      (await listKind(admin, kind, { query, signal })).filter(
+        (item) => whyNotOwned(kind, item, ownerOf(item, admin)) === undefined,
+      ),
+    remove: async ({ admin, signal }, item) =>
+      removeOwned(admin, { kind, id: item.id, owner: ownerOf(item, admin), signal }),
+  };
+}
+
+async function listAsAdmin(
+  { admin, projectId, signal }: Where,
+  kind: OwnedKind,
+  query: string,
+): Promise<readonly Listed[]> {
+  const all = await listKind(admin, kind, { query, signal });
+  return all.filter((item) => whyNotOwned(kind, item, { project: projectId }) === undefined);
+}
+
+/** Glance lists community images only on request, and hidden ones only separately. */
+async function listImages(where: Where): Promise<readonly Item[]> {
+  const query = `owner=${where.projectId}&visibility=all`;
+  return [
+    ...(await listAsAdmin(where, 'image', query)),
+    ...(await listAsAdmin(where, 'image', `${query}&os_hidden=true`)),
+  ];
+}
+
+function targetIn({ admin, projectId, signal }: Where, kind: OwnedKind, { id, name }: Item): Target {
+  // Reading a stack evaluates its template, which is no job for an administrator's token either.
+  return { kind, id, name, owner: { project: projectId }, signal, ...(kind === 'stack' ? {} : { reader: admin }) };
+}
+
+/** The administrator steps in where the cloud's policy does not let members delete. */
+async function removeAsMember({ admin, session }: Where, target: Target): Promise<void> {
+  try {
+    await removeOwned(session, target);
+  } catch (error) {
+    if (!isStatus(error, 403)) throw error;
+    await removeOwned(admin, target);
+  }
 }
 
 /** Not during its evacuation, as after a drill that was stopped: its disk would stay in Ceph, and its volume reserved for ever. */
-async function removeInstance({ session, signal }: Where, { id }: Item): Promise<unknown> {
-  const at = { path: `/servers/${id}`, version: COMPUTE_VERSION, signal };
-  const { server } = await session.request<{ readonly server: { readonly status: string } }>('compute', at);
-  if (server.status === 'REBUILD') throw new Error('it is being started on another host');
-  return session.request('compute', { ...at, method: 'DELETE' });
+async function removeInstance(where: Where, item: Item): Promise<void> {
+  const target = targetIn(where, 'instance', item);
+  const { status, locked } = await assertOwned(where.admin, target);
+  if (status === 'REBUILD') throw new Error('it is being started on another host');
+  await (locked === true ? removeOwned(where.admin, target) : removeAsMember(where, target));
 }
 
-async function removeRouter({ admin, signal }: Where, { id }: Item): Promise<void> {
-  // A network that a route leads through stays at the router.
+/** As administrator, who sees other projects' ports on it. With one of those the router stays untouched. */
+async function removeRouter(where: Where, item: Item): Promise<void> {
+  const { admin, signal } = where;
+  const target = targetIn(where, 'router', item);
+  await assertOwned(admin, target);
+  const interfaces = (await listKind(admin, 'port', { query: `device_id=${item.id}`, signal }))
+    .filter((port) => /router_interface|ha_router_replicated/.test(String(port['device_owner'])))
+    .map(({ id }) => ({ router: item.id, port: id, owner: target.owner, signal }));
+  await Promise.all(interfaces.map(async (each) => assertDetachable(admin, each)));
+  // Neutron keeps an interface that a route leads through.
   await admin.request('network', {
     method: 'PUT',
-    path: `/routers/${id}`,
+    path: `/routers/${item.id}`,
     body: { router: { routes: [] } },
     signal,
   });
-  const { ports } = await admin.request<{ readonly ports: readonly Owned[] }>('network', {
-    path: `/ports?device_id=${id}`,
-    signal,
-  });
-  for (const port of ports.filter(
-    ({ device_owner: owner }) => owner?.includes('router_interface') || owner?.includes('ha_router_replicated'),
-  )) {
-    // oxlint-disable-next-line no-await-in-loop
-    await admin.request('network', {
-      method: 'PUT',
-      path: `/routers/${id}/remove_router_interface`,
-      body: { port_id: port.id },
-      signal,
-    });
-  }
-  await admin.request('network', { method: 'DELETE', path: `/routers/${id}`, signal });
+  // oxlint-disable-next-line no-await-in-loop
+  for (const each of interfaces) await detachRouterPort(admin, each);
+  await removeAsMember(where, target);
 }
 
 /** Keys belong to users, not to projects. */
-async function removeUser({ admin, signal }: Where, { id }: Item): Promise<void> {
+async function removeUser({ admin, signal }: Where, { id, name }: Item): Promise<void> {
+  const target = { kind: 'user', id, owner: { adminName: name }, signal } as const;
+  await assertOwned(admin, target);
   if (admin.has('compute')) {
-    const { keypairs } = await admin.request<{
-      readonly keypairs: readonly { readonly keypair: { readonly name: string } }[];
-    }>('compute', { path: `/os-keypairs?user_id=${id}`, version: COMPUTE_VERSION, signal });
-    for (const { keypair } of keypairs) {
+    const call = { path: `/os-keypairs?user_id=${id}`, key: 'keypairs', version: COMPUTE_VERSION, signal };
+    for (const { keypair } of await listAll<{ readonly keypair: { readonly name: string } }>(admin, 'compute', call))
       // oxlint-disable-next-line no-await-in-loop
-      await admin.request('compute', {
-        method: 'DELETE',
-        path: `/os-keypairs/${keypair.name}?user_id=${id}`,
-        version: COMPUTE_VERSION,
-        signal,
-      });
-    }
+      await removeSetting(admin, { kind: 'key pair', user: id, name: keypair.name }, signal);
   }
-  await admin.request('identity', { method: 'DELETE', path: `/users/${id}`, signal });
+  await removeOwned(admin, target);
 }

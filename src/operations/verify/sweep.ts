@@ -3,14 +3,16 @@
 // of its own. Passes are repeated until one finds nothing, so that what depends on something else goes in a later pass,
 // and an API that fails over is asked again. What is still there at the deadline is returned.
 import { isStatus } from '../../openstack/api-error.ts';
+import { assertOwned, removeOwned, removeSetting, whyNotOwned } from '../../openstack/owned.ts';
+import type { Owner } from '../../openstack/owned.ts';
 import { openSession } from '../../openstack/session.ts';
 import type { Login, Session } from '../../openstack/session.ts';
 import type { Clock } from '../../model/clock.ts';
 import type { HttpClient } from '../../net/http.ts';
 import { errorText } from './error-text.ts';
-import { runOfName } from './names.ts';
+import { PROJECT_DESCRIPTION, runOfName } from './names.ts';
 import { grant } from './steps/account.ts';
-import { CLOUD_KINDS, PROJECT_KINDS } from './sweep-kinds.ts';
+import { CLOUD_KINDS, listKind, PROJECT_KINDS } from './sweep-kinds.ts';
 import type { Item, Kind, Where } from './sweep-kinds.ts';
 
 export interface SweepOptions {
@@ -24,7 +26,7 @@ export interface SweepOptions {
 }
 
 const PAUSE_MS = 1000;
-/** A project's log-in is kept over passes; its token outlives any sweep. */
+/** A project's log-in is kept over passes. */
 type Sessions = Map<string, Session>;
 
 export async function sweep(options: SweepOptions): Promise<readonly string[]> {
@@ -90,7 +92,9 @@ async function removeProject(
   sessions.set(project.id, session);
   const found = await emptyProject({ admin, session, projectId: project.id, signal });
   if (found.length > 0) return found;
-  const why = await attempt(async () => deleteProject({ admin, projectId: project.id, signal }));
+  const why = await attempt(async () =>
+    deleteProject({ admin, projectId: project.id, owner: { adminName: project.name }, signal }),
+  );
   return [`project ${project.name} ${project.id}${why === undefined ? '' : ` (${why})`}`];
 }
 
@@ -102,9 +106,9 @@ export interface Entry {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The administrator in another project. */
+/** The administrator's user as a member of another project. */
 export async function enterProject({ client, login, admin, project, signal }: Entry): Promise<Session> {
-  await grant(admin, { project, user: admin.userId, role: 'admin' }, signal);
+  await grant(admin, { project, user: admin.userId, role: 'member' }, signal);
   return openSession(client, { ...login, project: { id: project } }, signal);
 }
 
@@ -119,11 +123,18 @@ export async function emptyProject(where: Where): Promise<readonly string[]> {
   return found;
 }
 
-export async function deleteProject({ admin, projectId, signal }: Omit<Where, 'session'>): Promise<void> {
+export async function deleteProject({
+  admin,
+  projectId,
+  owner,
+  signal,
+}: Omit<Where, 'session'> & { readonly owner: Owner }): Promise<void> {
+  const target = { kind: 'project', id: projectId, owner, signal } as const;
+  await assertOwned(admin, target);
   // Back to the defaults: the row of a project that is gone would stay for ever.
   if (admin.has('compute'))
-    await attempt(() => admin.request('compute', { method: 'DELETE', path: `/os-quota-sets/${projectId}`, signal }));
-  await admin.request('identity', { method: 'DELETE', path: `/projects/${projectId}`, signal });
+    await attempt(() => removeSetting(admin, { kind: 'compute quota', project: projectId }, signal));
+  await removeOwned(admin, target);
 }
 
 interface Finding {
@@ -162,9 +173,11 @@ async function attempt(act: () => Promise<unknown>): Promise<string | undefined>
 }
 
 async function projectsOf(admin: Session, signal: AbortSignal | undefined): Promise<readonly Item[]> {
-  const { projects } = await admin.request<{ readonly projects: readonly Item[] }>('identity', {
-    path: '/projects',
-    signal,
-  });
-  return projects.filter(({ name }) => runOfName(name) !== undefined);
+  const projects = await listKind(admin, 'project', { query: 'domain_id=default', signal });
+  return projects.filter(
+    (project) =>
+      runOfName(project.name) !== undefined &&
+      project['description'] === PROJECT_DESCRIPTION &&
+      whyNotOwned('project', project, { adminName: project.name }) === undefined,
+  );
 }

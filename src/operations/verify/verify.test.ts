@@ -41,6 +41,8 @@ describe('verify on a cloud with everything', () => {
     expect(detail('instances')).toBe('two, on cmp1 and cmp2');
     expect(detail('console')).toMatch(/^RFB 003.008 through 127.0.0.1/);
     expect(detail('live-migration')).toMatch(/^cmp1 to cmp2 in .*, with its volume; it answered/);
+    expect(detail('snapshot')).toBe('an image of 1024 MiB from the running instance');
+    expect(detail('resize')).toBe('128 to 192 MiB, on cmp2');
     expect(detail('dashboard')).toContain('/dashboard/project/');
   });
 
@@ -49,6 +51,28 @@ describe('verify on a cloud with everything', () => {
     insert(cloud.state, 'stacks', { name: 'thesis', stack_name: 'thesis', project_id: 'physics', project: 'physics' });
     expect(failedSteps(await verifyFake(cloud))).toEqual([]);
     expect(cloud.left()).toEqual(['stacks thesis']);
+  });
+
+  it('fails when Nova accepts a snapshot and a resize, and carries out neither', async () => {
+    const accepted = () => ({ status: 202, body: { image_id: 'discarded' } });
+    const cloud = await cloudWith({ computeHosts: ['cmp1'], routes: [['POST /compute/.*/action', accepted]] });
+    expect(failedSteps(await verifyFake(cloud))).toMatchObject([
+      { name: 'snapshot', detail: expect.stringContaining('discarded the snapshot') },
+      { name: 'resize', detail: expect.stringContaining('rolled the resize back') },
+    ]);
+    expect(cloud.left()).toEqual([]);
+  });
+
+  it('leaves alone what tenants have named like its own objects', async () => {
+    const cloud = await cloudWith();
+    const name = `hastack-verify-${settingsFor(cloud).runId}-mine`;
+    insert(cloud.state, 'networks', { name, project_id: 'physics', 'router:external': true });
+    insert(cloud.state, 'users', { name, domain_id: 'faculty' });
+    insert(cloud.state, 'projects', { name, domain_id: 'faculty', description: 'hastack verify' });
+    insert(cloud.state, 'projects', { name, domain_id: 'default', description: 'thesis' });
+    const before = cloud.left();
+    expect(failedSteps(await verifyFake(cloud))).toEqual([]);
+    expect(cloud.left()).toEqual(before);
   });
 
   it('uses the external network of the cloud and leaves it alone', async () => {

@@ -1,9 +1,9 @@
 // Log in as administrator; make a project and a user that is a member of it; log in as that user; set quotas.
-// The administrator gets a role in the project too: by that, clean-up sees everything in it.
 import { openSession } from '../../../openstack/session.ts';
 import type { Session } from '../../../openstack/session.ts';
 import { logIn, need } from '../bench.ts';
 import type { Bench } from '../bench.ts';
+import { PROJECT_DESCRIPTION } from '../names.ts';
 import type { VerifyStep } from '../step.ts';
 
 export const logInStep: VerifyStep = {
@@ -27,7 +27,7 @@ export const accountStep: VerifyStep = {
     const { project } = await admin.request<{ readonly project: { readonly id: string } }>('identity', {
       method: 'POST',
       path: '/projects',
-      body: { project: { name: bench.name('project'), domain_id: 'default', description: 'hastack verify' } },
+      body: { project: { name: bench.name('project'), domain_id: 'default', description: PROJECT_DESCRIPTION } },
       signal,
     });
     const { user } = await admin.request<{ readonly user: { readonly id: string } }>('identity', {

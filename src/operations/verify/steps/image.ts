@@ -21,7 +21,14 @@ export const imageStep: VerifyStep = {
     const { id } = await user.request<Image>('image', {
       method: 'POST',
       path: '/images',
-      body: { name: bench.name('image'), disk_format: image.format, container_format: 'bare', visibility: 'private' },
+      body: {
+        name: bench.name('image'),
+        disk_format: image.format,
+        container_format: 'bare',
+        visibility: 'private',
+        // Before a resize, Nova otherwise waits 60 s for a guest that ignores the power button.
+        os_shutdown_timeout: '10',
+      },
       signal,
     });
     await user.request('image', {

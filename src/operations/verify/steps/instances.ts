@@ -9,6 +9,7 @@ export const COMPUTE_VERSION = '2.64';
 interface Server {
   readonly id: string;
   readonly status: string;
+  readonly flavor?: { readonly ram: number };
   readonly fault?: { readonly message: string };
   readonly 'OS-EXT-SRV-ATTR:host'?: string | null;
   readonly 'OS-EXT-STS:task_state'?: string | null;
@@ -150,10 +151,22 @@ export async function boot(bench: Bench, { name, group, also }: Boot, signal: Ab
   };
 }
 
+/** As the user. */
+export async function serverAction<T>(
+  bench: Bench,
+  { id, body }: { readonly id: string; readonly body: unknown },
+  signal: AbortSignal,
+): Promise<T> {
+  const path = `/servers/${id}/action`;
+  return need(bench, 'user').request<T>('compute', { method: 'POST', path, version: COMPUTE_VERSION, body, signal });
+}
+
 interface Settling {
   readonly id: string;
   readonly what: string;
   readonly seconds: number;
+  /** A status that ends the wait as ACTIVE does. */
+  readonly or?: string;
   readonly also?: (server: Server) => true | string;
 }
 
@@ -175,7 +188,8 @@ export async function settled(bench: Bench, settling: Settling, signal: AbortSig
       if (server.status === 'ERROR')
         throw new Error(`the instance is in ERROR: ${server.fault?.message ?? 'no reason'}`);
       const task = server['OS-EXT-STS:task_state'];
-      if (server.status !== 'ACTIVE' || task) return `it is ${server.status}${task ? ` (${task})` : ''}`;
+      if (!['ACTIVE', settling.or].includes(server.status) || task)
+        return `it is ${server.status}${task ? ` (${task})` : ''}`;
       return settling.also?.(server) ?? true;
     },
   });

@@ -3,15 +3,15 @@
 import { awaitState, need } from '../bench.ts';
 import type { Bench } from '../bench.ts';
 import { isStatus } from '../../../openstack/api-error.ts';
+import { removeOwned } from '../../../openstack/owned.ts';
 import { notHere } from '../step.ts';
 import type { VerifyStep } from '../step.ts';
 import { COMPUTE_VERSION, computeHosts, settled } from './instances.ts';
-import { instance, onInstance, untilItAnswers } from './reach.ts';
+import { BOOT_ID, instance, onInstance, untilItAnswers } from './reach.ts';
 import { readVolume } from './volume.ts';
 
 /** Until its packets find their way to the new host. */
 const SILENT_SECONDS = 60;
-const BOOT_ID = 'cat /proc/sys/kernel/random/boot_id';
 
 export const migrationStep: VerifyStep = {
   name: 'live-migration',
@@ -106,7 +106,7 @@ async function migrationStatus(bench: Bench, id: string): Promise<string> {
 
 async function deleteInstance(bench: Bench, id: string, signal: AbortSignal): Promise<void> {
   const user = need(bench, 'user');
-  await user.request('compute', { method: 'DELETE', path: `/servers/${id}`, signal });
+  await removeOwned(user, { kind: 'instance', id, owner: { project: user.projectId }, signal });
   await awaitState(bench, {
     what: 'the second instance to be deleted',
     seconds: 90,

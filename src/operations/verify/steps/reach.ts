@@ -10,6 +10,8 @@ import type { VerifyStep } from '../step.ts';
 const BOOT_SECONDS = 240;
 const COMMAND_SECONDS = 20;
 
+export const BOOT_ID = 'cat /proc/sys/kernel/random/boot_id';
+
 export const floatingAddressStep: VerifyStep = {
   name: 'floating-address',
   services: ['nova', 'neutron'],

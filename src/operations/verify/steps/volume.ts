@@ -1,5 +1,6 @@
 // A volume: made, attached to a running instance, written and read back past the cache of the instance; detached at
 // the end, when it may have moved with its instance in between.
+import { detachVolume } from '../../../openstack/owned.ts';
 import { sh } from '../../../remote/shell.ts';
 import { awaitState, need } from '../bench.ts';
 import type { Bench } from '../bench.ts';
@@ -71,9 +72,11 @@ export const detachStep: VerifyStep = {
   deadlineSeconds: 120,
   act: async (bench, signal) => {
     const { id } = need(bench, 'volume');
-    await need(bench, 'user').request('compute', {
-      method: 'DELETE',
-      path: `/servers/${instance(bench, 0).id}/os-volume_attachments/${id}`,
+    const user = need(bench, 'user');
+    await detachVolume(user, {
+      instance: instance(bench, 0).id,
+      volume: id,
+      owner: { project: user.projectId },
       signal,
     });
     await volumeIs(bench, { id, status: 'available' }, signal);

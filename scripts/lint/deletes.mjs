@@ -1,0 +1,24 @@
+// The lint rule house/deletes: code that can reach an OpenStack API names no destructive request itself. It calls
+// src/openstack/owned.ts, which checks the owner first.
+
+/** The method, and the actions that destroy or detach something with PUT or POST. */
+export const DESTRUCTIVE =
+  /\bDELETE\b|\b(?:remove_(?:router_interface|external_gateways|extraroutes)|forceDelete|os-(?:force_delete|force_detach|detach|unmanage))\b/;
+
+/** Other APIs than OpenStack's, and texts about logs and configuration. */
+const UNCHECKED = [
+  'openstack/owned.ts',
+  'operations/cloud/',
+  'audit/',
+  'doctor/',
+  'drills/queue-account.ts',
+  'lab/redfish.ts',
+  'net/',
+  'phases/host-silence.ts',
+  'resources/',
+];
+
+/** @param {string} file Path below src/. */
+export function mayDelete(file) {
+  return UNCHECKED.some((prefix) => file.startsWith(prefix));
+}
