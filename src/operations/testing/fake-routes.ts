@@ -78,14 +78,14 @@ function boot(asked: Asked): Answer {
   const given = asked.body['server'] ?? {};
   one(asked, 'images', String(given['imageRef']));
   const flavor = one(asked, 'flavors', String(given['flavorRef']));
-  const [{ port }] = given['networks'] as [{ port: string }];
+  const port = given['networks'] === 'none' ? undefined : (given['networks'] as [{ port: string }])[0].port;
   const group = String(asked.body['os:scheduler_hints']?.['group']);
   const taken = new Set(
     rows(asked, 'servers')
       .filter((each) => each['group'] === group)
       .map((each) => each['host']),
   );
-  const apart = one(asked, 'server_groups', group)['policy'] === 'anti-affinity';
+  const apart = group !== 'undefined' && one(asked, 'server_groups', group)['policy'] === 'anti-affinity';
   const host = asked.state.computeHosts.find((each) => !apart || !taken.has(each));
   const status =
     host === undefined ? { status: 'ERROR', fault: { message: 'No valid host was found' } } : { status: 'BUILD' };

@@ -9,7 +9,7 @@ const HEAT = '/orchestration/v1/[^/]+';
 const available = (): Record<string, unknown> => ({ status: 'available' });
 
 /** Glance leaves out hidden images, and the community images of other projects, unless it is asked for them. */
-export function listedImages(asked: Asked): readonly Row[] {
+function listedImages(asked: Asked): readonly Row[] {
   const visibility = asked.query.get('visibility');
   return rows(asked, 'images').filter((row) => {
     const mine = row['owner'] === project(asked);
@@ -49,6 +49,7 @@ export const STORAGE_ROUTES: readonly (readonly [string, Handler])[] = [
     },
   }),
 
+  [`GET ${CINDER}/os-services`, () => ({ status: 200, body: { services: [{ binary: 'cinder-backup' }] } })],
   ...kind(`${CINDER}/volumes`, 'volumes', {
     fields: available,
     shown: (_asked, row) => ({ 'os-vol-tenant-attr:tenant_id': row.project_id }),
