@@ -1,10 +1,11 @@
 // `hastack instance rescue`: connects to the cloud as its administrator, and to Ceph where Nova's disks are.
 import { deploysCeph, monitorHosts } from '../components/ceph/layout.ts';
-import { lastWords } from '../engine/apply-batch.ts';
 import { HastackError } from '../model/error.ts';
 import { poolName } from '../model/ceph.ts';
 import { steadyHttpClient } from '../net/steady-http.ts';
 import { openSession } from '../openstack/session.ts';
+import { cephDisks } from '../operations/rescue/ceph-disks.ts';
+import type { OnMonitor } from '../operations/rescue/ceph-disks.ts';
 import { findInstance } from '../operations/rescue/found.ts';
 import { rescueInstance } from '../operations/rescue/rescue.ts';
 import type { Rescued } from '../operations/rescue/rescue.ts';
@@ -13,13 +14,12 @@ import { administrator, trustOf } from '../phases/administrator.ts';
 import { clusterContext } from '../phases/context.ts';
 import { withRun } from '../phases/run.ts';
 import type { Run, RunInput } from '../phases/run.ts';
-import { sh } from '../remote/shell.ts';
 
-const COPY_SECONDS = 12 * 3600;
-
-export async function rescueInstanceFlow(input: RunInput, wanted: string): Promise<Rescued> {
+export async function rescueInstanceFlow(input: RunInput, wanted: string, flavor?: string): Promise<Rescued> {
   const act = async (run: Run): Promise<Rescued> => {
     const { clock, signal, emit } = run.engine;
+    const { cluster } = run.input;
+    const pools = { vms: poolName(cluster, 'vms'), volumes: poolName(cluster, 'volumes') };
     const login = administrator(clusterContext(run.context));
     const client = steadyHttpClient({ clock, trust: trustOf(run) });
     try {
@@ -28,7 +28,10 @@ export async function rescueInstanceFlow(input: RunInput, wanted: string): Promi
       const place = {
         admin,
         sessionIn: async (id: string) => openSession(client, { ...login, project: { id } }, signal),
-        copyDisk: async (instance: string) => copyDisk(run, instance),
+        ceph: deploysCeph(cluster)
+          ? cephDisks(async (text, seconds) => onMonitor(run, text, seconds), pools)
+          : undefined,
+        flavor,
         clock,
         signal,
         tell: (message: string) => emit({ event: 'note', message }),
@@ -44,28 +47,15 @@ export async function rescueInstanceFlow(input: RunInput, wanted: string): Promi
   return withRun(input, act, { outcome: () => ({ ok: true, changed: 1 }) });
 }
 
-async function copyDisk(run: Run, instance: string): Promise<string> {
-  const { cluster } = run.input;
-  if (!deploysCeph(cluster)) throw onItsHost(instance);
-  const copy = `hastack-rescued-${instance}`;
-  const [from, to] = [`${poolName(cluster, 'vms')}/${instance}_disk`, `${poolName(cluster, 'volumes')}/${copy}`];
-  // Whole under its name or not at all.
-  const text = `set -e
-${sh`if rbd info ${to} >/dev/null 2>&1; then exit 0; fi`}
-${sh`rbd rm --no-progress ${`${to}.part`} >/dev/null 2>&1 || :`}
-${sh`rbd cp --no-progress ${from} ${`${to}.part`}`}
-${sh`rbd rename ${`${to}.part`} ${to}`}
-`;
+async function onMonitor(run: Run, text: string, timeout: number): ReturnType<OnMonitor> {
   let away: unknown;
-  for (const host of monitorHosts(cluster)) {
+  for (const host of monitorHosts(run.input.cluster)) {
     try {
       // oxlint-disable-next-line no-await-in-loop
       const session = await run.engine.transport.connect(host, run.engine.signal);
       try {
         // oxlint-disable-next-line no-await-in-loop
-        const result = await session.run({ text, timeout: COPY_SECONDS }, run.engine.signal);
-        if (result.code === 0) return copy;
-        throw notCopied(instance, lastWords(result));
+        return await session.run({ text, timeout }, run.engine.signal);
       } finally {
         // oxlint-disable-next-line no-await-in-loop
         await session.close();
@@ -85,22 +75,5 @@ function notRescued(error: unknown): HastackError {
     message: errorText(error),
     hint: 'mend what it says, then run the same command again: copies that were made are kept',
     cause: error,
-  });
-}
-
-function onItsHost(instance: string): HastackError {
-  return new HastackError({
-    code: 'refused',
-    message: `the disk of ${instance} is not in a Ceph of this cluster`,
-    hint: 'bring its host back; instances that shall outlive their host need Ceph, or volumes to boot from',
-  });
-}
-
-function notCopied(instance: string, said: string): HastackError {
-  const none = said.includes('No such file');
-  return new HastackError({
-    code: none ? 'refused' : 'apply-failed',
-    message: none ? `${instance} has no disk: it never ran` : `the disk of ${instance} could not be copied: ${said}`,
-    hint: none ? 'make it anew' : 'see `hastack status`, then run it again',
   });
 }

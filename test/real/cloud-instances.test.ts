@@ -63,6 +63,10 @@ describe.skipIf(TWINS === undefined)('instances of a spec', () => {
   it('in ERROR: its data are in a new one after one command', async () => {
     const broken = await instance('proof-broken');
     const written = await fill(broken, 'vda');
+    await send({ session: twins.admin }, `compute POST /servers/${broken.id}/action`, { 'os-stop': null });
+    await soon('it is stopped', async () =>
+      expect((await readInstance(twins.admin, broken.id)).status).toBe('SHUTOFF'),
+    );
     await send({ session: twins.admin }, `compute POST /servers/${broken.id}/action`, {
       'os-resetState': { state: 'error' },
     });

@@ -5,12 +5,15 @@ import { isStatus } from '../../openstack/api-error.ts';
 import type { Session } from '../../openstack/session.ts';
 
 export const COMPUTE = '2.46';
+/** Shows the sizes of an instance's flavor, even of a deleted one. */
+const WITH_SIZES = '2.47';
 
 export interface LostInstance {
   readonly id: string;
   readonly name: string;
   readonly project: string;
   readonly flavor: string;
+  readonly size: { readonly vcpus: number; readonly ram: number; readonly ephemeral: number };
   /** Undefined: it began from a volume. */
   readonly image: string | undefined;
   readonly metadata: Readonly<Record<string, string>>;
@@ -43,6 +46,11 @@ export async function findInstance(session: Session, wanted: string, signal?: Ab
     ),
     below<{ readonly interfaceAttachments: readonly { readonly net_id: string }[] }>('os-interface'),
   ]);
+  const sized = await session.request<{ readonly server: { readonly flavor: LostInstance['size'] } }>('compute', {
+    path: `/servers/${server.id}`,
+    version: WITH_SIZES,
+    signal,
+  });
   const root = server['OS-EXT-SRV-ATTR:root_device_name'];
   // An instance that began from a volume has no image.
   const system = server.image === '' ? volumeAttachments.find(({ device }) => device === root)?.volumeId : undefined;
@@ -51,6 +59,7 @@ export async function findInstance(session: Session, wanted: string, signal?: Ab
     name: server.name,
     project: server.tenant_id,
     flavor: server.flavor.id,
+    size: sized.server.flavor,
     image: server.image === '' ? undefined : server.image.id,
     metadata: server.metadata,
     networks: interfaceAttachments.map((each) => each.net_id),

@@ -3,6 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { systemClock } from '../../lib/system-clock.ts';
 import { ApiError } from '../../openstack/api-error.ts';
 import type { ApiCall, Session } from '../../openstack/session.ts';
+import type { CephDisks } from './ceph-disks.ts';
 import { findInstance } from './found.ts';
 import { rescueInstance } from './rescue.ts';
 import type { RescuePlace } from './rescue.ts';
@@ -16,13 +17,15 @@ let servers: Row[];
 let volumes: Row[];
 /** What changed something: `POST /volumes`. */
 let did: string[];
+let stopped: string;
 beforeEach(() => {
+  stopped = '2026-01-01T00:00:00.000000';
   did = [];
   volumes = [];
   const common = {
     status: 'ERROR',
     tenant_id: 'physics',
-    flavor: { id: 'small' },
+    flavor: { id: 'small', vcpus: 1, ram: 512, ephemeral: 0 },
     addresses: {},
     metadata: { HA_Priority: '3' },
   };
@@ -44,6 +47,8 @@ function answer({ method = 'GET', path, body }: ApiCall): unknown {
   if (method === 'HEAD') throw new ApiError(path, { status: 404, headers: {}, body: '' });
   if (path === '/roles?name=admin') return { roles: [{ id: 'admin' }] };
   if (path.endsWith('os-volume_attachments')) return { volumeAttachments: path.includes('/b/') ? ATTACHED : [] };
+  if (path.startsWith('/flavors')) return { flavors: ['small', 'large'].map((id) => ({ id, name: `m1.${id}` })) };
+  if (path.endsWith('os-instance-actions')) return { instanceActions: [{ action: 'stop', start_time: stopped }] };
   if (path.endsWith('os-interface')) return { interfaceAttachments: [{ net_id: 'lan' }] };
   if (path.startsWith('/scheduler-stats'))
     return { pools: [{ name: 'campus@rbd#rbd', capabilities: { storage_protocol: 'ceph' } }] };
@@ -54,7 +59,7 @@ function answer({ method = 'GET', path, body }: ApiCall): unknown {
   if (path.endsWith('/action')) return Object.assign(volumes[0] ?? {}, { image: made?.['metadata'] });
   if (method === 'POST') {
     const table = path === '/servers' ? servers : volumes;
-    const row = { ...made, id: `new-${table.length}`, status: path === '/servers' ? 'ACTIVE' : 'available', addresses: { lan: [{ addr: '10.0.0.9' }] } }; // prettier-ignore
+    const row = { ...made, created: '2026-01-02T00:00:00Z', created_at: '2026-01-02T00:00:00.000000', id: `new-${table.length}`, status: path === '/servers' ? 'ACTIVE' : 'available', addresses: { lan: [{ addr: '10.0.0.9' }] } }; // prettier-ignore
     table.push(row);
     return { server: row, volume: row };
   }
@@ -73,14 +78,20 @@ const session = {
   request: async (_service: string, call: ApiCall) => answer(call),
 } as unknown as Session;
 
+const ceph: CephDisks = {
+  ephemeral: async () => [],
+  use: async () => ({ clients: [], complete: true }),
+  copy: async (id, suffix) => {
+    did.push(`copy the disk of ${id}${suffix}`);
+    return `copy-of-${id}${suffix}`;
+  },
+};
+
 const place: RescuePlace = {
   admin: session,
   sessionIn: async () => session,
-  copyDisk: async (id) => {
-    did.push(`copy the disk of ${id}`);
-    return `copy-of-${id}`;
-  },
-  clock: systemClock,
+  ceph,
+  clock: { ...systemClock, now: () => Date.UTC(2026, 0, 12) },
   tell: () => undefined,
 };
 
@@ -121,4 +132,63 @@ it('boots as the old one did, with its properties, and copies its disk once', as
   expect(did.filter((each) => each.startsWith('copy'))).toHaveLength(1);
   expect(told.join()).toContain('its image is gone');
   expect(servers.at(-1)).toMatchObject({ networks: 'none' });
+});
+
+/** Resolves with what it told. */
+async function rescue(id: string, changed: Partial<RescuePlace> = {}): Promise<string> {
+  const told: string[] = [];
+  await rescueInstance({ ...place, ...changed, tell: (what) => told.push(what) }, await findInstance(session, id));
+  return told.join('\n');
+}
+
+it('copies nothing while a Ceph client has a disk open', async () => {
+  const use = async () => ({ clients: ['192.0.2.7'], complete: true });
+  await expect(rescue('a', { ceph: { ...ceph, use } })).rejects.toThrow('open on 192.0.2.7');
+  expect(volumes).toEqual([]);
+});
+
+it('without Ceph, copies a guest last seen running only once its host is forced down', async () => {
+  const server = Object.assign(servers[1] ?? {}, { 'OS-EXT-STS:power_state': 1, host_status: 'UNKNOWN' });
+  await expect(rescue('b', { ceph: undefined })).rejects.toThrow('may still be running');
+  expect(volumes).toEqual([]);
+  server.host_status = 'DOWN';
+  expect(await rescue('b', { ceph: undefined })).toContain('starting db-rescued');
+});
+
+it('never boots a copy during which the guest ran', async () => {
+  const copy = async () => {
+    stopped = '2026-01-01T12:00:00.000000';
+    return 'torn';
+  };
+  await expect(rescue('a', { ceph: { ...ceph, copy } })).rejects.toThrow('was started while');
+  expect(await rescue('a')).toContain('not reusing volume new-0');
+  expect(servers.at(-1)).toMatchObject({ block_device_mapping_v2: [{ uuid: 'new-1' }] });
+});
+
+it("tells the age of what it reuses, also of an earlier version's copy", async () => {
+  volumes.push({
+    id: 'old',
+    status: 'available',
+    created_at: '2026-01-05T00:00:00.000000',
+    metadata: { hastack_rescued_from: 'a' },
+  });
+  expect(await rescue('a')).toMatch(/^reusing volume old, copied 7 days ago$/m);
+  expect(await rescue('a')).toContain('web-rescued was created from it 10 days ago');
+});
+
+it('copies ephemeral disks, or says that it cannot', async () => {
+  await rescue('a', { ceph: { ...ceph, ephemeral: async () => ['.eph0'] } });
+  expect(volumes[1]).toMatchObject({ ref: { 'source-name': 'copy-of-a.eph0' } });
+  expect(servers.at(-1)).toMatchObject({ block_device_mapping_v2: [{ uuid: 'new-0' }, { uuid: 'new-1' }] });
+  Object.assign(servers[1] ?? {}, { flavor: { id: 'small', ephemeral: 20 } });
+  expect(await rescue('b', { ceph: undefined })).toContain('(20 GiB) is NOT copied');
+});
+
+it('notices a deleted flavor before copying, and takes another', async () => {
+  Object.assign(servers[0] ?? {}, { flavor: { id: 'deleted', vcpus: 2, ram: 4096 } });
+  await expect(rescue('a')).rejects.toThrow('(2 vCPU, 4096 MiB) has been deleted');
+  await expect(rescue('a', { flavor: 'huge' })).rejects.toThrow('there is no flavor huge');
+  expect(volumes).toEqual([]);
+  await rescue('a', { flavor: 'm1.large' });
+  expect(servers.at(-1)).toMatchObject({ flavorRef: 'large' });
 });

@@ -9,6 +9,8 @@ import type { Session } from '../../openstack/session.ts';
 
 /** On copies, and on the instance that they are made for. */
 export const COPIED_FROM = 'hastack_rescued_from';
+/** On copies: the `lastRun` they were made for. Copies without it are judged by their creation time. */
+const COPIED_AFTER = 'hastack_rescued_after';
 
 export interface CopyPlace {
   /** In the project of the instance. */
@@ -17,11 +19,15 @@ export interface CopyPlace {
   readonly signal?: AbortSignal | undefined;
   /** What the copies are called by. */
   readonly name: string;
+  /** When the instance was last started or stopped. An older copy is not reused. */
+  readonly lastRun: string;
+  readonly tell: (what: string) => void;
 }
 
 interface Volume {
   readonly id: string;
   readonly status: string;
+  readonly created_at: string;
   readonly metadata?: Readonly<Record<string, string>>;
 }
 
@@ -86,14 +92,19 @@ interface Making {
   readonly volume: () => Promise<object>;
 }
 
-async function copied({ owner, clock, signal, name }: CopyPlace, source: string, making: Making): Promise<string> {
+async function copied(place: CopyPlace, source: string, making: Making): Promise<string> {
+  const { owner, clock, signal, name, lastRun } = place;
   const volumes = await listAll<Volume>(owner, 'volume', { path: '/volumes/detail', key: 'volumes', signal });
   const make = async (): Promise<Volume> => {
-    const volume = { name, metadata: { [COPIED_FROM]: source }, ...(await making.volume()) };
+    const volume = { name, metadata: { [COPIED_FROM]: source, [COPIED_AFTER]: lastRun }, ...(await making.volume()) };
     const call = { method: 'POST', path: making.path, version: MANAGEABLE, body: { volume }, signal } as const;
     return (await owner.request<{ readonly volume: Volume }>('volume', call)).volume;
   };
-  const { id } = volumes.find(({ metadata }) => metadata?.[COPIED_FROM] === source) ?? (await make());
+  const { id } =
+    reusable(
+      place,
+      volumes.filter(({ metadata }) => metadata?.[COPIED_FROM] === source),
+    ) ?? (await make());
   return waitUntil({
     clock,
     deadlineMs: COPY_MS,
@@ -108,6 +119,24 @@ async function copied({ owner, clock, signal, name }: CopyPlace, source: string,
       return status === 'available' || status === 'in-use' ? ready(id) : notYet(status);
     },
   });
+}
+
+function reusable({ clock, lastRun, tell }: CopyPlace, copies: readonly Volume[]): Volume | undefined {
+  const current = copies.find((copy) => (copy.metadata?.[COPIED_AFTER] ?? copy.created_at) >= lastRun);
+  for (const copy of current === undefined ? copies : [current]) {
+    const which = `volume ${copy.id}, copied ${age(clock, copy.created_at)}`;
+    tell(
+      copy === current ? `reusing ${which}` : `not reusing ${which}: the instance has run since. That volume is kept`,
+    );
+  }
+  return current;
+}
+
+/** Both services give UTC; Cinder does not say so. */
+export function age(clock: Clock, time: string): string {
+  const minutes = Math.max(0, Math.round((clock.now() - Date.parse(`${time.slice(0, 19)}Z`)) / 60_000));
+  if (minutes < 120) return `${minutes} min ago`;
+  return minutes < 48 * 60 ? `${Math.round(minutes / 60)} hours ago` : `${Math.round(minutes / 1440)} days ago`;
 }
 
 function notMade(id: string): HastackError {
