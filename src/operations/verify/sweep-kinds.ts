@@ -39,11 +39,7 @@ export interface Kind {
 }
 
 export const PROJECT_KINDS: readonly Kind[] = [
-  {
-    ...projectKind('stack', 'show_hidden=true'),
-    // Never retried as administrator: Heat deletes whatever the tenant's template names with the caller's rights.
-    remove: async (where, item) => removeOwned(where.session, targetIn(where, 'stack', item)),
-  },
+  { ...projectKind('stack', 'show_hidden=true'), remove: removeStack },
   neutronKind('floating IP'),
   { ...projectKind('instance'), remove: removeInstance },
   projectKind('server group'),
@@ -168,6 +164,13 @@ async function removeAsMember({ admin, session }: Where, target: Target): Promis
     if (!isStatus(error, 403)) throw error;
     await removeOwned(admin, target);
   }
+}
+
+/** Never retried as administrator: Heat deletes whatever the tenant's template names with the caller's rights. */
+async function removeStack(where: Where, item: Item): Promise<void> {
+  // Another request would cancel the running deletion and start over.
+  if ('stack_status' in item && item.stack_status === 'DELETE_IN_PROGRESS') return;
+  await removeOwned(where.session, targetIn(where, 'stack', item));
 }
 
 /** Not during its evacuation, as after a drill that was stopped: its disk would stay in Ceph, and its volume reserved for ever. */

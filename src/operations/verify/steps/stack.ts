@@ -1,5 +1,6 @@
 // A Heat stack. The wait condition's handle makes Heat create a user of its own domain, which shows that the trustee
 // set-up of the orchestration service works; the network shows that it acts on behalf of our user.
+import { removeOwned } from '../../../openstack/owned.ts';
 import { awaitState, need } from '../bench.ts';
 import type { VerifyStep } from '../step.ts';
 
@@ -49,6 +50,8 @@ export const stackStep: VerifyStep = {
         return status === 'CREATE_COMPLETE' || `it is ${status}`;
       },
     });
+    // By its creator: for anybody else, Heat has to log in with the stack's trust to delete that.
+    await removeOwned(user, { kind: 'stack', id: stack.id, name, owner: { project: user.projectId }, signal });
     return 'a network and a wait condition, complete';
   },
 };
