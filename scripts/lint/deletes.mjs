@@ -8,7 +8,6 @@ export const DESTRUCTIVE =
 /** Other APIs than OpenStack's, and texts about logs and configuration. */
 const UNCHECKED = [
   'openstack/owned.ts',
-  'operations/cloud/',
   'audit/',
   'doctor/',
   'drills/queue-account.ts',

@@ -2,7 +2,9 @@
 // In scripts they stay unless --yes is given; on twins they go.
 import { plural } from '../lib/text.ts';
 import { removalText } from '../model/cloud-objects.ts';
+import type { Removal } from '../model/cloud-objects.ts';
 import type { MayRemove } from '../phases/cloud-objects.ts';
+import { printable } from '../render/style.ts';
 import type { Call } from './command.ts';
 import type { Question } from './confirm-plan.ts';
 
@@ -14,9 +16,18 @@ export function mayRemoveObjects(
     if (flags.yes || flags.lab) return 'yes';
     if (!world.interactive || flags.json) return 'not-asked';
     const yes = await question.around(async () => {
-      world.stdout.write(`No longer in the spec:\n${removals.map((each) => `  - ${removalText(each)}\n`).join('')}`);
-      return question.ask(`Remove ${plural(removals.length, 'object')} of the cloud, for good?`);
+      world.stdout.write(
+        `No longer in the spec:\n${removals.map((each) => `  - ${printable(removalText(each))}\n`).join('')}`,
+      );
+      return question.ask(questionFor(removals));
     });
     return yes ? 'yes' : 'no';
   };
+}
+
+function questionFor(removals: readonly Removal[]): string {
+  const deleted = removals.filter(({ action }) => action === 'delete').length;
+  const disable = `Disable ${plural(removals.length - deleted, 'object')}`;
+  if (deleted === 0) return `${disable} of the cloud?`;
+  return `${deleted === removals.length ? 'Remove' : `${disable} and remove`} ${plural(deleted, 'object')} of the cloud, for good?`;
 }

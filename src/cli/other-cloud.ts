@@ -5,6 +5,7 @@ import { HastackError, formatPosition } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
 import type { CloudLogin } from '../openstack/clouds-file.ts';
 import type { CloudAccess, CloudWork } from '../phases/cloud-objects.ts';
+import { courseDay } from '../spec/cloud/courses.ts';
 import type { Call } from './command.ts';
 import { stateDirectory } from './state-directory.ts';
 import type { World } from './world.ts';
@@ -47,12 +48,15 @@ export async function otherCloud(call: Call<OsCloudFlag>, file: string, emit: Em
     });
   } // prettier-ignore
   if (parsed.name === undefined) throw nameless(file);
+  for (const { at, message, remediation } of findings.filter(({ severity }) => severity === 'warning'))
+    emit({ event: 'warning', message: `${formatPosition(at)}: ${message} ${remediation}` });
   const access = await otherAccess(call);
-  const today = new Date(world.clock.now()).toISOString().slice(0, 10);
+  const today = courseDay(world.clock.now());
   return {
     ...access,
     owner: parsed.name,
     wanted: wantedObjects({ files: [parsed], networks: [], today }),
+    graceDays: parsed.spec.graceDays,
     stateRoot: stateDirectory({ spec: file, cluster: parsed.name, state: flags.state }),
     random: world.randomBytes,
     emit,

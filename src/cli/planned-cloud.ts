@@ -1,5 +1,6 @@
 // `--cloud` of plan and apply: the cloud of a spec, or one of clouds.yaml. And how its plan is shown.
 import type { Emit } from '../model/event.ts';
+import { isRemoval } from '../model/cloud-objects.ts';
 import type { ObjectChange } from '../model/cloud-objects.ts';
 import type { MayRemove, PlannedCloud } from '../phases/cloud-objects.ts';
 import type { Call } from './command.ts';
@@ -17,7 +18,7 @@ export async function plannedCloud(
       otherCloud(call, file, emit),
       import('../phases/cloud-objects.ts'),
     ]);
-    return { changes: await planCloud(work) };
+    return planCloud(work);
   }
   const prepared = await prepareRun(call, { spec: file, command: 'plan', emit });
   if ('entered' in prepared) return prepared;
@@ -50,23 +51,31 @@ export async function fillCloud(call: Call<OsCloudFlag>, file: string, { emit, m
   return 0;
 }
 
-export async function cloudText({ changes, unread }: PlannedCloud, color: boolean): Promise<string> {
+export async function cloudText({ changes, retained = [], unread }: PlannedCloud, color: boolean): Promise<string> {
   if (unread !== undefined) return `What the cloud holds: ${unread}\n`;
-  const [{ renderObjects }, { styleFor }] = await Promise.all([
+  const [{ renderObjects, renderRetained }, { styleFor }] = await Promise.all([
     import('../render/objects.ts'),
     import('../render/style.ts'),
   ]);
-  return renderObjects(changes, styleFor(color));
+  return `${renderRetained(retained)}${renderObjects(changes, styleFor(color))}`;
 }
 
 /** For programs: no ids that mean nothing outside, no positions of what is right. */
-export function cloudDocument({ changes, unread }: PlannedCloud) {
-  return { changes: changes.map(documentOf), ...(unread === undefined ? {} : { unread }) };
+export function cloudDocument({ changes, retained = [], unread }: PlannedCloud) {
+  const kept = retained.map(({ found: { kind, key }, until }) => ({ kind, key, until }));
+  return {
+    changes: changes.map(documentOf),
+    ...(kept.length === 0 ? {} : { retained: kept }),
+    ...(unread === undefined ? {} : { unread }),
+  };
 }
 
 function documentOf(change: ObjectChange) {
+  if (isRemoval(change)) {
+    const { action, found, ...details } = change;
+    return { action, kind: found.kind, key: found.key, ...details };
+  }
   const { action } = change;
-  if (action === 'delete') return { action, kind: change.found.kind, key: change.found.key, holds: change.holds };
   const { kind, key, at } = change.object;
   return { action, kind, key, at, ...(action === 'update' ? { fields: change.fields } : {}) };
 }

@@ -5,6 +5,7 @@ import { formatPosition } from '../model/error.ts';
 import { objectName, ownName } from '../model/cloud-objects.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { RunInput } from '../phases/run.ts';
+import { courseDay } from '../spec/cloud/courses.ts';
 import type { LoadedSpec } from '../spec/load.ts';
 import type { World } from './world.ts';
 import { openSpec } from './checked-spec.ts';
@@ -23,6 +24,8 @@ interface Request {
   /** Leave the files that the spec names unread: for commands that do not deploy. */
   readonly withoutFiles?: boolean;
 }
+
+type WantedCloud = Pick<RunInput, 'cloud' | 'graceDays'>;
 
 export type Prepared = { readonly entered: number } | { readonly input: RunInput };
 
@@ -118,14 +121,17 @@ async function cloudOf(
   { cloud, cloudFiles }: LoadedSpec,
   { networks }: Cluster,
   { clock }: Pick<World, 'clock'>,
-): Promise<Pick<RunInput, 'cloud'>> {
+): Promise<WantedCloud> {
   if (cloud === undefined) return {};
-  const { wantedObjects } = await import('../spec/cloud/objects.ts');
-  return { cloud: wantedObjects({ files: cloudFiles, networks, today: dayOf(clock) }) };
+  const { graceDaysOf, wantedObjects } = await import('../spec/cloud/objects.ts');
+  return {
+    cloud: wantedObjects({ files: cloudFiles, networks, today: courseDay(clock.now()) }),
+    graceDays: graceDaysOf(cloudFiles),
+  };
 }
 
 /** Twins have no way out, and neither has who works on them. */
-function withoutFetched({ cloud }: Pick<RunInput, 'cloud'>, emit: Emit): Pick<RunInput, 'cloud'> {
+function withoutFetched({ cloud, ...rest }: WantedCloud, emit: Emit): WantedCloud {
   if (cloud === undefined) return {};
   const images = cloud.filter(({ once }) => once?.['url'] !== undefined);
   const fetched = [
@@ -134,9 +140,5 @@ function withoutFetched({ cloud }: Pick<RunInput, 'cloud'>, emit: Emit): Pick<Ru
   ];
   if (fetched.length > 0)
     emit({ event: 'note', message: `not on twins, which have no way out: ${fetched.map(objectName).join(', ')}` });
-  return { cloud: cloud.filter((object) => !fetched.includes(object)) };
-}
-
-function dayOf(clock: World['clock']): string {
-  return new Date(clock.now()).toISOString().slice(0, 10);
+  return { ...rest, cloud: cloud.filter((object) => !fetched.includes(object)) };
 }

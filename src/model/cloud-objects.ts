@@ -29,6 +29,8 @@ export const REMOVED_IN_ORDER: readonly ObjectKind[] = [
   ...OBJECT_KINDS.toReversed().filter((kind) => kind !== 'project'),
 ];
 
+export const MOST_STUDENTS = 1000;
+
 export type Value = string | number | boolean | null | readonly Value[] | { readonly [key: string]: Value };
 export type Fields = Readonly<Record<string, Value>>;
 
@@ -46,10 +48,21 @@ export interface WantedObject extends CloudObject {
   readonly at: Position;
 }
 
+/**
+ * What hastack records in its mark. `name`: the name in the spec. `retired`: when the grace period began. `was`: `enabled` or
+ * `disabled`, before that. `deleting`: a project is enabled only so that it can be emptied.
+ */
+export const MARK_NOTES = ['name', 'retired', 'was', 'deleting'] as const;
+export type MarkNotes = Readonly<Partial<Record<(typeof MARK_NOTES)[number], string>>>;
+
 export interface FoundObject extends CloudObject {
   readonly id: string;
   /** hastack made it: it may remove it. */
   readonly made: boolean;
+  /** Present if hastack created it and it can be renamed. */
+  readonly notes?: MarkNotes | undefined;
+  /** Its name in the cloud, where that differs from the name in its key. */
+  readonly renamedTo?: string | undefined;
 }
 
 export interface FieldChange {
@@ -66,17 +79,66 @@ export type ObjectChange =
       readonly found: FoundObject;
       readonly fields: readonly FieldChange[];
     }
-  | {
-      readonly action: 'delete';
-      readonly found: FoundObject;
-      /** What goes with it: `2 instances (web, db)`; empty when nothing does. */
-      readonly holds: string;
-    };
+  | Removal;
 
-export type Removal = Extract<ObjectChange, { readonly action: 'delete' }>;
+export interface Removal {
+  readonly action: 'delete' | 'disable';
+  readonly found: FoundObject;
+  /** What goes with it: `2 instances (web, db)`; empty when nothing does. */
+  readonly holds: string;
+  /** With `disable`: the time or event after which it is deleted. */
+  readonly until?: string;
+  /** Why it will not be carried out. */
+  readonly blocked?: string;
+}
+
+/** No longer in the spec, and not yet due for deletion. */
+export type Retained = Required<Pick<Removal, 'found' | 'until'>>;
+
+export function isRemoval(change: ObjectChange): change is Removal {
+  return change.action === 'delete' || change.action === 'disable';
+}
 
 export function kindOf(change: ObjectChange): ObjectKind {
-  return change.action === 'delete' ? change.found.kind : change.object.kind;
+  return isRemoval(change) ? change.found.kind : change.object.kind;
+}
+
+/** Each once: what is said of it in two places counts together. */
+export function mergedObjects(objects: readonly WantedObject[]): readonly WantedObject[] {
+  const merged = new Map<string, WantedObject>();
+  for (const object of objects) {
+    const id = `${object.kind} ${object.key}`;
+    const first = merged.get(id);
+    merged.set(
+      id,
+      first === undefined
+        ? object
+        : { ...first, fields: { ...object.fields, ...first.fields }, once: { ...object.once, ...first.once } },
+    );
+  }
+  return [...merged.values()];
+}
+
+interface Party {
+  readonly kind: 'project' | 'user' | 'group';
+  readonly key: string;
+  /** Position of its domain among the names of the whole key. */
+  readonly index: number;
+}
+
+/** The projects, users and groups that a key names. */
+export function partiesOf({ kind, key }: Pick<CloudObject, 'kind' | 'key'>): readonly Party[] {
+  const names = key.split('/');
+  const party = (what: Party['kind'], index = 0): Party => ({
+    kind: what,
+    key: names.slice(index, index + 2).join('/'),
+    index,
+  });
+  if (kind === 'role') return [party('project'), party(names[2] === 'group' ? 'group' : 'user', 3)];
+  if (kind === 'membership') return [party('group'), party('user', 2)];
+  if (kind === 'user' || kind === 'key pair') return [party('user')];
+  if (kind === 'group') return [party('group')];
+  return names.length > (kind === 'subnet' ? 2 : 1) ? [party('project')] : [];
 }
 
 /** Names may have a slash themselves. */
@@ -99,12 +161,17 @@ export function outerKey(key: string): string {
 
 /** For people: `network physics/lan`, `role member of anna in physics`. */
 export function changeName(change: ObjectChange): string {
-  return objectName(change.action === 'delete' ? change.found : change.object);
+  return objectName(isRemoval(change) ? change.found : change.object);
 }
 
 /** With what goes along. */
-export function removalText({ found, holds }: Removal): string {
-  return holds === '' ? objectName(found) : `${objectName(found)} with ${holds}`;
+export function removalText({ found, holds, until, blocked }: Removal): string {
+  const name = `${objectName(found)}${found.renamedTo === undefined ? '' : ` (renamed to ${found.renamedTo})`}`;
+  if (blocked !== undefined) return `${name} cannot be removed: ${blocked}`;
+  const whole = holds === '' ? name : `${name} with ${holds}`;
+  return until === undefined
+    ? whole
+    : `${whole}: ${found.kind === 'instance' ? 'stop' : 'disable'} now, delete after ${until}`;
 }
 
 export function objectName({ kind, key }: Pick<CloudObject, 'kind' | 'key'>): string {

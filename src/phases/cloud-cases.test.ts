@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { systemClock } from '../lib/system-clock.ts';
 import type { Clock } from '../model/clock.ts';
-import { changeName, removalText } from '../model/cloud-objects.ts';
+import { changeName, isRemoval, removalText } from '../model/cloud-objects.ts';
 import type { HastackError } from '../model/error.ts';
 import type { FakeCloud } from '../operations/testing/fake-cloud.ts';
 import { objectCloud } from '../operations/testing/fake-objects.ts';
@@ -54,8 +54,8 @@ function work(text: string): CloudWork {
 const apply = async (text: string, more: Partial<CloudWork> = {}) =>
   applyCloud({ ...work(text), ...more }, async () => 'yes');
 const plan = async (text: string) =>
-  (await planCloud(work(text))).map(
-    (change) => `${change.action} ${change.action === 'delete' ? removalText(change) : changeName(change)}`,
+  (await planCloud(work(text))).changes.map(
+    (change) => `${change.action} ${isRemoval(change) ? removalText(change) : changeName(change)}`,
   );
 const refusal = async (text: string, more: Partial<CloudWork> = {}) =>
   apply(text, more).then(
@@ -104,6 +104,7 @@ it('makes anew only an instance of its own that never ran, and removes none of o
   Object.assign(instance('os-anna', 'db'), { ...never, tags: [], metadata: {} });
   Object.assign(instance('os-ben', 'web'), never);
   expect(await plan(COURSE)).toEqual(['update instance os-ben/web']);
+  cloud.fail(/DELETE .*servers/, 1);
   await apply(COURSE);
   expect(instance('os-ben', 'web')['status']).toBe('ACTIVE');
   const fewer = COURSE.replace(/ +db:.*\n/, '');
@@ -171,17 +172,25 @@ it('names the line when the cloud says nothing', async () => {
   expect(await plan(ROUTED)).toEqual(['create router p/gate']);
 });
 
-it('takes a network from a router with the route over it, and a subnet from a port that has another', async () => {
+it('takes a network from a router with the route over it, and keeps a subnet until no port has an address on it', async () => {
   await apply(ROUTED);
   const [first, second] = ['1', '2'].map((third) => ({
     subnet_id: rows('subnets').find(({ cidr }) => cidr === `192.168.${third}.0/24`)?.id,
   }));
-  insert(cloud.state, 'ports', { name: 'web', device_owner: 'compute:nova', fixed_ips: [first, second] });
+  insert(cloud.state, 'ports', {
+    name: 'web',
+    device_owner: 'compute:nova',
+    device_id: 'vm',
+    fixed_ips: [first, second],
+  });
   const less = ROUTED.replace(/gate: .*/, 'gate: {} }').replace(/, subnets: .*\]/, '');
   expect(await plan(less)).toEqual([
-    'delete subnet p/lan/192.168.2.0/24 with 1 address of an instance (web)',
+    'delete subnet p/lan/192.168.2.0/24 cannot be removed: instance vm uses it',
     'update router p/gate',
   ]);
+  expect(await refusal(less)).toContain('instance vm uses it');
+  expect(rows('ports')).toMatchObject([{ name: 'web', fixed_ips: [first, second] }]);
+  row('ports', 'web')['fixed_ips'] = [first];
   await apply(less);
   expect(await plan(less)).toEqual([]);
   expect(rows('ports')).toMatchObject([{ name: 'web', fixed_ips: [first] }]);
@@ -190,7 +199,7 @@ it('takes a network from a router with the route over it, and a subnet from a po
 it('keeps a domain in which somebody made a project', async () => {
   await apply('domains: [school]');
   insert(cloud.state, 'projects', { name: 'mine', domain_id: row('domains', 'school').id });
-  expect(await refusal('domains: []')).toContain('the domain school still has 1 project (mine)');
+  expect(await refusal('domains: []')).toContain('domain school cannot be removed: it contains project mine');
   expect(row('domains', 'school')['enabled']).toBe(true);
 });
 
@@ -203,7 +212,7 @@ it('exports what was made by hand as a file that is taken, and names what it can
   const pools = [{ start: '2001:db8::1', end: '2001:db8::ffff:ffff:ffff:ffff' }];
   Object.assign(row('subnets', 'six'), { gateway_ip: '2001:db8::', allocation_pools: pools, host_routes: [{}] });
   const { text, missing } = writeCloud('old', await foundInCloud(work(ROUTED)));
-  expect(await planCloud({ ...work(text), owner: 'old' })).toEqual([]);
+  expect(await planCloud({ ...work(text), owner: 'old' })).toEqual({ changes: [], retained: [] });
   expect(text).toContain('mtu: 1300');
   expect(text).not.toContain('os_glance');
   expect(missing.join('\n')).toMatch(/^subnet q\/six\S+ its routes for instances\nnetwork p\/lan: its project/);

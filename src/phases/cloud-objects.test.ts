@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { changeName, removalText } from '../model/cloud-objects.ts';
+import { changeName, isRemoval, removalText } from '../model/cloud-objects.ts';
 import type { ObjectChange } from '../model/cloud-objects.ts';
 import { HastackError } from '../model/error.ts';
 import type { RunEvent } from '../model/event.ts';
@@ -32,7 +32,7 @@ networks:
   lab: { physical: external, vlan: 120, shared: true, cidr: 10.120.0.0/24 }
 quota: { instances: 5, volumes: 7, networks: 3 }
 users:
-  anna: { email: anna@example.org, keys: { laptop: ssh-ed25519 AAAAC3Nza anna@laptop } }
+  anna: { email: anna@example.org, enabled: true, keys: { laptop: ssh-ed25519 AAAAC3Nza anna@laptop } }
 groups: { teachers: { users: [anna] } }
 projects:
   physics:
@@ -79,9 +79,9 @@ function work(text = SPEC, today = '2027-03-01'): CloudWork {
 }
 
 const never: MayRemove = () => Promise.reject(new Error('nothing is to be removed'));
-const told = (changes: readonly ObjectChange[]): readonly string[] =>
+const told = ({ changes }: { readonly changes: readonly ObjectChange[] }): readonly string[] =>
   changes.map((change) => {
-    if (change.action === 'delete') return `- ${removalText(change)}`;
+    if (isRemoval(change)) return `- ${removalText(change)}`;
     if (change.action === 'create') return `+ ${changeName(change)}`;
     return `~ ${changeName(change)}: ${change.fields.map(({ field }) => field).join(', ')}`;
   });
@@ -105,7 +105,12 @@ describe('what a cloud holds', () => {
     const before = cloud.changes.length;
     expect(await applyCloud(work(), never)).toBe(0);
     expect(cloud.changes.length).toBe(before);
-    expect(row('images', 'tiny')).toMatchObject({ size: 8, hw_firmware_type: 'uefi', hw_qemu_guest_agent: 'yes' });
+    expect(row('images', 'tiny')).toMatchObject({
+      size: 8,
+      hw_firmware_type: 'uefi',
+      hw_machine_type: 'q35',
+      hw_qemu_guest_agent: 'yes',
+    });
     expect(row('routers', 'plain')['external_gateway_info']).toMatchObject({ enable_snat: false });
     expect(readFileSync(join(directory, 'state', 'credentials', 'users.yaml'), 'utf8')).toMatch(
       /^Default\/anna: \S+$/m,
@@ -197,7 +202,7 @@ describe('what a cloud holds', () => {
     expect(told(await planCloud(after)).toSorted()).toEqual([...removals, '+ flavor gpu2'].toSorted());
     const asked: string[] = [];
     const no: MayRemove = async (all) => {
-      asked.push(...told(all));
+      asked.push(...told({ changes: all }));
       return 'no';
     };
     expect(await applyCloud(after, no)).toBe(1);

@@ -1,10 +1,11 @@
 // What a cloud holds for its users, compared with the spec and made so. The same for a cluster of hastack and for any other
 // cloud: all it needs is an administrator's log-in.
 import { join } from 'node:path';
+import { storeOf } from '../components/glance/config.ts';
 import { plural } from '../lib/text.ts';
 import type { Clock, RandomBytes } from '../model/clock.ts';
-import { namesIn, removalText } from '../model/cloud-objects.ts';
-import type { FoundObject, ObjectChange, Removal, WantedObject } from '../model/cloud-objects.ts';
+import { isRemoval, namesIn, removalText } from '../model/cloud-objects.ts';
+import type { FoundObject, ObjectChange, Removal, Retained, WantedObject } from '../model/cloud-objects.ts';
 import { HastackError } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
 import { steadyHttpClient } from '../net/steady-http.ts';
@@ -13,14 +14,16 @@ import { isStatus } from '../openstack/api-error.ts';
 import { openSession } from '../openstack/session.ts';
 import type { CredentialLogin, Login, Session } from '../openstack/session.ts';
 import { withVisits } from '../openstack/visits.ts';
-import { applyObjects } from '../operations/cloud/apply.ts';
-import type { Ids } from '../operations/cloud/ids.ts';
+import { applyObjects, combined } from '../operations/cloud/apply.ts';
+import type { Failure } from '../operations/cloud/apply.ts';
 import { withGiven } from '../operations/cloud/given.ts';
-import { livesIn } from '../operations/cloud/inhabitants.ts';
+import type { CloudPlan } from '../operations/cloud/grace.ts';
 import { markOf } from '../operations/cloud/mark.ts';
 import { refuseNamesakes } from '../operations/cloud/namesakes.ts';
 import { planObjects } from '../operations/cloud/plan.ts';
-import { readCloud } from '../operations/cloud/read.ts';
+import { readCloud, readWholeCloud } from '../operations/cloud/read.ts';
+import type { CloudFound } from '../operations/cloud/read.ts';
+import { reviewedPlan } from '../operations/cloud/review.ts';
 import { removeProject } from '../operations/cloud/remove-project.ts';
 import { errorText } from '../operations/verify/error-text.ts';
 import { administrator, trustOf } from './administrator.ts';
@@ -40,6 +43,10 @@ export interface CloudAccess {
 
 export interface CloudWork extends CloudAccess {
   readonly wanted: readonly WantedObject[];
+  /** 0 unless given: what leaves the spec is deleted at once. */
+  readonly graceDays?: number | undefined;
+  /** Known only of a cluster that hastack deploys. */
+  readonly imagesInCeph?: boolean;
   /** For passwords of new users, and images on their way. */
   readonly stateRoot: string;
   readonly random: RandomBytes;
@@ -51,9 +58,10 @@ export type MayRemove = (removals: readonly Removal[]) => Promise<'yes' | 'no' |
 
 /** Of a cluster that hastack deploys. Undefined: its spec does not speak of them, or it has nobody to log in to. */
 export function cloudWorkOf({ input, context }: Pick<Run, 'input' | 'context'>): CloudWork | undefined {
-  const { cloud: wanted, stateRoot, random, emit } = input;
+  const { cloud: wanted, graceDays, stateRoot, random, emit } = input;
   const access = cloudAccessOf({ input, context });
-  return wanted === undefined || access === undefined ? undefined : { ...access, wanted, stateRoot, random, emit };
+  if (wanted === undefined || access === undefined) return undefined;
+  return { ...access, wanted, graceDays, imagesInCeph: storeOf(input.cluster) === 'ceph', stateRoot, random, emit };
 }
 
 /** Undefined: it has no Keystone. */
@@ -64,28 +72,27 @@ export function cloudAccessOf({ input, context }: Pick<Run, 'input' | 'context'>
   return { login, trust: trustOf({ input, context }), owner: cluster.name, clock, signal };
 }
 
-interface Open {
+interface Open extends CloudFound, CloudPlan {
   readonly client: HttpClient;
   readonly session: Session;
-  readonly ids: Ids;
-  readonly changes: readonly ObjectChange[];
 }
 
-export async function planCloud(work: CloudWork): Promise<readonly ObjectChange[]> {
-  return withCloud(work, async ({ changes }) => changes);
+export async function planCloud(work: CloudWork): Promise<CloudPlan> {
+  return withCloud(work, async ({ changes, retained }) => ({ changes, retained }));
 }
 
 /** All that is there, for who writes it down. */
 export async function foundInCloud(access: CloudAccess): Promise<readonly FoundObject[]> {
   const { owner, signal } = access;
   return withSession(access, async (_client, session) => {
-    const read = { session, wanted: undefined, mark: markOf(owner), signal };
-    return (await answered(access, async () => readCloud(read))).found;
+    const read = { session, mark: markOf(owner), signal };
+    return answered(access, async () => readWholeCloud(read));
   });
 }
 
 export interface PlannedCloud {
   readonly changes: readonly ObjectChange[];
+  readonly retained?: readonly Retained[];
   /** Why it could not be compared. */
   readonly unread?: string;
 }
@@ -94,7 +101,7 @@ export interface PlannedCloud {
 export async function lookAtCloud(work: CloudWork, deployed: boolean): Promise<PlannedCloud> {
   if (!deployed) return { changes: planObjects(work.wanted, []) };
   try {
-    return { changes: await planCloud(work) };
+    return await planCloud(work);
   } catch (error) {
     if (error instanceof HastackError && error.code === 'unreachable') return { changes: [], unread: error.message };
     throw error;
@@ -104,36 +111,50 @@ export async function lookAtCloud(work: CloudWork, deployed: boolean): Promise<P
 /** Resolves with how many objects were made, changed or removed. */
 export async function applyCloud(work: CloudWork, mayRemove: MayRemove): Promise<number> {
   return withCloud(work, async (open) => {
-    const removals = open.changes.filter((change) => change.action === 'delete');
-    const may = removals.length === 0 ? 'yes' : await mayRemove(removals);
-    const changes = may === 'yes' ? open.changes : open.changes.filter(({ action }) => action !== 'delete');
-    const given = rightsIn(work.wanted);
+    const removals = open.changes.filter(isRemoval);
+    const possible = removals.filter(({ blocked }) => blocked === undefined);
+    const may = possible.length === 0 ? 'yes' : await mayRemove(possible);
+    const changes = open.changes.filter(
+      (change) => !isRemoval(change) || (may === 'yes' && change.blocked === undefined),
+    );
     // Before they are given: a run that is cut off must not forget any.
-    keepRights(work.stateRoot, [...given, ...removals.map(({ found }) => found).filter(isRight)]);
-    if (changes.length > 0) await carryOut(work, { ...open, changes });
-    if (may === 'yes') keepRights(work.stateRoot, given);
-    if (may === 'not-asked') throw left(removals);
+    recordRights(work, open, []);
+    const failures = changes.length === 0 ? [] : await carryOut(work, { ...open, changes });
+    recordRights(
+      work,
+      open,
+      changes.filter((change) => !failures.some((failure) => failure.change === change)),
+    );
+    const refusal = left(
+      may === 'not-asked' ? possible : [],
+      removals.filter(({ blocked }) => blocked !== undefined),
+    );
+    const error =
+      failures.length === 0
+        ? refusal
+        : combined([...failures.map((failure) => failure.error), ...(refusal ? [refusal] : [])]);
+    if (error !== undefined) throw error;
     return changes.length;
   });
 }
 
+/** A right stays on record until it is revoked, also while its project or user is in a grace period. */
+function recordRights({ stateRoot }: CloudWork, { wanted, found }: Open, done: readonly ObjectChange[]): void {
+  const revoked = new Set(done.filter(isRemoval).map((removal) => removal.found));
+  const rights = [...rightsIn(wanted), ...found.filter((each) => each.made && isRight(each) && !revoked.has(each))];
+  keepRights(stateRoot, [...new Map(rights.map((right) => [`${right.kind} ${right.key}`, right])).values()]);
+}
+
 async function withCloud<T>(work: CloudWork, act: (open: Open) => Promise<T>): Promise<T> {
   return withSession(work, async (client, session) => {
-    const { signal, owner, wanted, stateRoot } = work;
+    const { signal, owner, stateRoot, clock, graceDays = 0 } = work;
     const given = givenRights(stateRoot);
-    const { found, ids } = await answered(work, async () =>
-      readCloud({ session, wanted: [...wanted, ...given], mark: markOf(owner), signal }),
-    );
-    refuseNamesakes(wanted, found);
-    const planned = planObjects(wanted, withGiven(found, { given, wanted: rightsIn(wanted) }));
-    const changes = await answered(work, async () =>
-      Promise.all(
-        planned.map(async (change) =>
-          change.action === 'delete' ? { ...change, holds: await livesIn(session, change.found, signal) } : change,
-        ),
-      ),
-    );
-    return act({ client, session, ids, changes });
+    const reader = { session, mark: markOf(owner), signal };
+    const { wanted, ids, ...read } = await answered(work, async () => readCloud(reader, work.wanted, given));
+    refuseNamesakes(wanted, read.found);
+    const found = withGiven(read.found, { given, wanted: rightsIn(wanted) });
+    const plan = await answered(work, async () => reviewedPlan({ ...reader, wanted, found, given, graceDays, clock }));
+    return act({ client, session, ids, wanted, found, ...plan });
   });
 }
 
@@ -168,7 +189,7 @@ async function answered<T>({ signal }: CloudAccess, ask: () => Promise<T>): Prom
   }
 }
 
-async function carryOut(work: CloudWork, { client, session, ids, changes }: Open): Promise<void> {
+async function carryOut(work: CloudWork, { client, session, ids, changes }: Open): Promise<readonly Failure[]> {
   const { login, stateRoot, random, clock, signal, emit, owner } = work;
   const passwords = Object.fromEntries(
     changes.flatMap((change) =>
@@ -188,6 +209,7 @@ async function carryOut(work: CloudWork, { client, session, ids, changes }: Open
     clock,
     signal,
     mark: markOf(owner),
+    imagesInCeph: work.imagesInCeph ?? false,
     scratch: join(stateRoot, 'images'),
     tell: (message: string) => emit({ event: 'note', message }),
     passwordOf: (key: string) => passwords[namesIn(key).join('/')] ?? '',
@@ -197,7 +219,9 @@ async function carryOut(work: CloudWork, { client, session, ids, changes }: Open
     return login;
   };
   const logIn = async (id: string) => openSession(client, { ...byPassword(), project: { id } }, signal);
-  await withVisits({ admin: session, sessionIn: logIn, signal }, async (sessionIn) =>
+  // Before the first deletion: its users would go, and the project would stay.
+  if (changes.some((change) => change.action === 'delete' && change.found.kind === 'project')) byPassword();
+  return withVisits({ admin: session, sessionIn: logIn, signal }, async (sessionIn) =>
     applyObjects({
       making: { ...making, sessionIn },
       changes,
@@ -215,11 +239,18 @@ function needsPassword(): HastackError {
   });
 }
 
-function left(removals: readonly Removal[]): HastackError {
-  const names = removals.map(removalText);
+function left(unconfirmed: readonly Removal[], blocked: readonly Removal[]): HastackError | undefined {
+  if (unconfirmed.length + blocked.length === 0) return undefined;
+  const names = unconfirmed.map(removalText).join('; ');
   return new HastackError({
-    code: 'refused',
-    message: `no longer in the spec, and not removed: ${names.join('; ')}`,
-    hint: 'look at `hastack plan`; when they shall go, say --yes',
+    code: names === '' ? 'apply-failed' : 'refused',
+    message: [
+      ...(names === '' ? [] : [`no longer in the spec, and not removed: ${names}`]),
+      ...blocked.map(removalText),
+    ].join('\n'),
+    hint:
+      names === ''
+        ? 'clear the obstacle and apply again, or put the object back in the spec'
+        : 'look at `hastack plan`; when they shall go, say --yes',
   });
 }

@@ -42,7 +42,7 @@ it('is asked for pages, not for single things', async () => {
   for (let index = 0; index < PORTS; index += 1)
     insert(cloud.state, 'ports', { name: '', device_id: `r${index}`, device_owner: 'network:router_interface', network_id: 'n' });
   const asked = cloud.requests();
-  expect(await planCloud(work())).toEqual([]);
+  expect(await planCloud(work())).toEqual({ changes: [], retained: [] });
   // Nova and Cinder have no list of quotas.
   const pages = (PROJECTS * 3 + PORTS) / PAGE;
   expect(cloud.requests() - asked).toBeLessThan(2 * PROJECTS + pages + 40);

@@ -51,6 +51,8 @@ export interface RunInput {
   readonly specText?: string;
   /** What the cloud shall hold for its users; absent: the spec does not speak of it. */
   readonly cloud?: readonly WantedObject[];
+  /** `cloud.graceDays` of the spec. */
+  readonly graceDays?: number;
   /** Where something stands in the spec. */
   readonly positionOf?: (path: readonly (string | number)[]) => Position;
   /** Only these hosts are changed or shown; absent: all. */

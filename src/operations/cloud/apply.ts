@@ -1,7 +1,8 @@
-// Carries out what the plan says: what goes first, then kind by kind, several objects at a time. What fails keeps its kind
-// from being followed by the next one, and is said with its place in the spec; the next run goes on there.
+// Carries out a plan: removals first, then kind by kind, several objects at a time. A removal that fails stops nothing else.
+// A creation or update that fails stops the later kinds, which may refer to it. The next run continues from there.
+import { grouped } from '../../lib/grouped.ts';
 import { limiter } from '../../lib/limit.ts';
-import { OBJECT_KINDS, REMOVED_IN_ORDER, changeName, kindOf } from '../../model/cloud-objects.ts';
+import { OBJECT_KINDS, REMOVED_IN_ORDER, changeName, isRemoval, kindOf } from '../../model/cloud-objects.ts';
 import type { FoundObject, ObjectChange, ObjectKind } from '../../model/cloud-objects.ts';
 import { HastackError, formatPosition } from '../../model/error.ts';
 import type { Emit } from '../../model/event.ts';
@@ -9,6 +10,8 @@ import { ApiError } from '../../openstack/api-error.ts';
 import { errorText } from '../verify/error-text.ts';
 import { MAKERS } from './makers.ts';
 import type { Making } from './maker.ts';
+import { isMarkChange } from './plan.ts';
+import { reinstate, retire, whileEnabled } from './write-mark.ts';
 
 /** Services answer each request in a thread of their own, and have few. */
 const AT_ONCE = 6;
@@ -21,38 +24,33 @@ export interface Application {
   readonly emit: Emit;
 }
 
-export async function applyObjects(application: Application): Promise<void> {
+export interface Failure {
+  readonly change: ObjectChange;
+  readonly error: HastackError;
+}
+
+export async function applyObjects(application: Application): Promise<readonly Failure[]> {
   const { changes } = application;
+  const failures: Failure[] = [];
   for (const gone of [true, false]) {
     const kinds = gone ? REMOVED_IN_ORDER : OBJECT_KINDS;
     for (const kind of kinds) {
-      const own = changes.filter((change) => kindOf(change) === kind && (change.action === 'delete') === gone);
+      const own = changes.filter((change) => kindOf(change) === kind && isRemoval(change) === gone);
       // oxlint-disable-next-line no-await-in-loop
-      if (own.length > 0) await applyKind(application, own, { kind, gone });
+      if (own.length > 0) failures.push(...(await applyKind(application, own, kind)));
+      if (failures.some(({ change }) => stopsTheRest(change))) return failures;
     }
   }
+  return failures;
 }
 
-async function applyKind(
-  application: Application,
-  changes: readonly ObjectChange[],
-  { kind, gone }: { readonly kind: ObjectKind; readonly gone: boolean },
-): Promise<void> {
-  const { making, emit } = application;
-  const started = making.clock.monotonic();
-  const limit = limiter(AT_ONCE);
-  const results = await Promise.all(changes.map(async (change) => limit(async () => attempt(application, change))));
-  making.signal?.throwIfAborted();
-  const failures = results.flatMap((failure) => failure ?? []);
-  const done = changes.length - failures.length;
-  const detail = gone ? `${done} removed` : `${done} made or changed`;
-  const seconds = (making.clock.monotonic() - started) / 1000;
-  emit({ event: 'step-finished', name: `cloud: ${kind}`, ok: failures.length === 0, seconds, detail });
-  const [first] = failures;
-  if (first === undefined) return;
-  throw new HastackError({
+/** One error that names them all; undefined if there are none. */
+export function combined(errors: readonly HastackError[]): HastackError | undefined {
+  const [first] = errors;
+  if (first === undefined) return undefined;
+  return new HastackError({
     code: 'apply-failed',
-    message: failures
+    message: errors
       .map(({ message, at }, index) =>
         index === 0 || at === undefined ? message : `${formatPosition(at)}: ${message}`,
       )
@@ -60,6 +58,33 @@ async function applyKind(
     hint: `${first.hint}; then run the same command again: it goes on where it stopped`,
     ...(first.at === undefined ? {} : { at: first.at }),
   });
+}
+
+function stopsTheRest(change: ObjectChange): boolean {
+  return change.action === 'create' || (change.action === 'update' && !change.fields.every(isMarkChange));
+}
+
+const DONE = { create: 'made or changed', update: 'made or changed', delete: 'removed', disable: 'disabled' } as const;
+
+async function applyKind(
+  application: Application,
+  changes: readonly ObjectChange[],
+  kind: ObjectKind,
+): Promise<readonly Failure[]> {
+  const { making, emit } = application;
+  const started = making.clock.monotonic();
+  const limit = limiter(AT_ONCE);
+  const results = await Promise.all(
+    changes.map(async (change) => limit(async () => ({ change, error: await attempt(application, change) }))),
+  );
+  making.signal?.throwIfAborted();
+  const failures = results.flatMap(({ change, error }) => (error === undefined ? [] : [{ change, error }]));
+  const detail = [...grouped(results, ({ change }) => DONE[change.action])]
+    .map(([word, all]) => `${all.filter(({ error }) => error === undefined).length} ${word}`)
+    .join(', ');
+  const seconds = (making.clock.monotonic() - started) / 1000;
+  emit({ event: 'step-finished', name: `cloud: ${kind}`, ok: failures.length === 0, seconds, detail });
+  return failures;
 }
 
 async function attempt(application: Application, change: ObjectChange): Promise<HastackError | undefined> {
@@ -74,7 +99,7 @@ async function attempt(application: Application, change: ObjectChange): Promise<
       code: 'apply-failed',
       message: `${changeName(change)}: ${errorText(error)}`,
       hint: hintFor(change, error),
-      ...(change.action === 'delete' ? {} : { at: change.object.at }),
+      ...(isRemoval(change) ? {} : { at: change.object.at }),
       cause: error,
     });
   }
@@ -86,17 +111,22 @@ function hintFor(change: ObjectChange, error: unknown): string {
       ? 'wait until the service has time'
       : 'correct what the service says';
   if (errorText(error).includes('no answer')) return 'wait until it answers';
-  return kindOf(change) === 'image' ? 'correct where the image comes from' : 'correct what the service says';
+  return kindOf(change) === 'image' && !isRemoval(change)
+    ? 'correct where the image comes from'
+    : 'correct what the service says';
 }
 
 async function carryOut({ making, removeProject }: Application, change: ObjectChange): Promise<void> {
-  if (change.action === 'delete') {
+  if (isRemoval(change)) {
     const { found } = change;
-    await (found.kind === 'project' ? removeProject(found) : MAKERS[found.kind].remove?.(making, found));
-    return;
+    if (change.action === 'disable') return retire(making, found);
+    if (found.kind === 'project') return whileEnabled(making, found, async () => removeProject(found));
+    return MAKERS[found.kind].remove?.(making, found);
   }
   const { object } = change;
   const maker = MAKERS[object.kind];
-  if (change.action === 'create') making.ids.add(object.kind, object.key, await maker.create(making, object));
-  else await maker.update?.(making, change);
+  if (change.action === 'create') return making.ids.add(object.kind, object.key, await maker.create(making, object));
+  const fields = change.fields.filter((field) => !isMarkChange(field));
+  if (fields.length < change.fields.length) await reinstate(making, object, change.found);
+  if (fields.length > 0) await maker.update?.(making, { ...change, fields });
 }

@@ -2,16 +2,15 @@
 import { grouped } from '../../lib/grouped.ts';
 import { keyOf } from '../../model/cloud-objects.ts';
 import type { Fields, FoundObject } from '../../model/cloud-objects.ts';
-import type { FoundInput, Names } from './found.ts';
+import type { FoundInput, Marking, Names } from './found.ts';
 import type { Named, Owned, RawCloud, RawNetwork, RawRouter, RawRule, RawSecurityGroup, RawSubnet } from './raw.ts';
 
 interface Input extends Pick<FoundInput, 'raw' | 'adminProject'> {
   readonly names: Names;
-  /** hastack made it. */
-  readonly described: (item: Pick<Named, 'description'>) => boolean;
+  readonly marked: (item: Named) => Marking;
 }
 
-export function foundNetworks({ raw, names, adminProject, described }: Input): readonly FoundObject[] {
+export function foundNetworks({ raw, names, adminProject, marked }: Input): readonly FoundObject[] {
   const keys = networkKeysOf(raw.networks, names, adminProject);
   const known = new Map(raw.networks.map((network) => [network.id, network.name]));
   const owned = <T extends Owned>(
@@ -23,7 +22,7 @@ export function foundNetworks({ raw, names, adminProject, described }: Input): r
       const project = names.project.get(item.project_id);
       if (project === undefined) return [];
       const key = `${project}/${keyOf(item.name)}`;
-      return [{ kind, key, id: item.id, made: described(item), fields: fields(item) }];
+      return [{ kind, key, id: item.id, ...marked(item), fields: fields(item) }];
     });
   return [
     ...raw.networks.flatMap((item) =>
@@ -31,7 +30,7 @@ export function foundNetworks({ raw, names, adminProject, described }: Input): r
         kind: 'network' as const,
         key,
         id: item.id,
-        made: index === 0 && described(item),
+        ...(index === 0 ? marked(item) : { made: false }),
         fields: networkFields(item),
       })),
     ),
@@ -40,7 +39,7 @@ export function foundNetworks({ raw, names, adminProject, described }: Input): r
         kind: 'subnet' as const,
         key: `${network}/${keyOf(item.cidr)}`,
         id: item.id,
-        made: index === 0 && described(item),
+        made: index === 0 && marked(item).made,
         fields: subnetFields(item),
       })),
     ),

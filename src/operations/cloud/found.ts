@@ -2,8 +2,8 @@
 import { keyOf } from '../../model/cloud-objects.ts';
 import type { Fields, FoundObject, ObjectKind } from '../../model/cloud-objects.ts';
 import { foundNetworks } from './found-network.ts';
-import { NAMED } from './mark.ts';
-import type { Mark } from './mark.ts';
+import { NAMED, notesInDescription, notesInMetadata, notesInTags } from './mark.ts';
+import type { Mark, NotesReader } from './mark.ts';
 import type { InDomain, Limits, Named, RawCloud, RawFlavor, RawImage, RawInstance, RawLists } from './raw.ts';
 
 /** Keys by id, which the conversions share. */
@@ -21,19 +21,23 @@ export interface FoundInput {
   readonly adminProject: string;
 }
 
+export type Marking = Pick<FoundObject, 'made' | 'notes' | 'renamedTo'>;
+
 export function foundObjects(input: FoundInput): readonly FoundObject[] {
   const { raw, mark } = input;
   const names = namesOf(raw);
-  const described = ({ description }: Pick<Named, 'description'>): boolean => description === mark.description;
-  const all = <T extends Named>(kind: ObjectKind, items: readonly T[], { key, fields, made }: Conversion<T>) =>
+  const marked = (item: Named, read: NotesReader = notesInDescription): Marking => {
+    const notes = read(mark, item);
+    return { made: notes !== undefined, notes, renamedTo: item.renamedTo };
+  };
+  const all = <T extends Named>(kind: ObjectKind, items: readonly T[], { key, fields, notes }: Conversion<T>) =>
     items.map((item) => ({
       kind,
       key: key?.(item) ?? keyOf(item.name),
       id: item.id,
-      made: (made ?? described)(item),
+      ...marked(item, notes),
       fields: fields?.(item) ?? {},
     }));
-  const tagged = ({ tags }: { readonly tags?: readonly string[] }): boolean => tags?.includes(mark.tag) === true;
   // Everybody's snapshots are in the list as well.
   const seenByAll = ({ visibility, owner }: RawImage): boolean =>
     visibility === 'public' || owner === input.adminProject;
@@ -42,7 +46,7 @@ export function foundObjects(input: FoundInput): readonly FoundObject[] {
     ...all('domain', raw.domains, {}),
     ...all('project', raw.projects, {
       key: inDomain,
-      made: tagged,
+      notes: notesInTags,
       fields: (item) => ({ description: item.description ?? '', enabled: item.enabled ?? true }),
     }),
     ...all('group', raw.groups, { key: inDomain }),
@@ -50,12 +54,16 @@ export function foundObjects(input: FoundInput): readonly FoundObject[] {
       key: inDomain,
       fields: (item) => ({ email: item.email ?? '', enabled: item.enabled ?? true }),
     }),
-    ...all('flavor', raw.flavors, { fields: (item) => flavorFields(item, raw, names) }),
+    // Nova cannot rename a flavor.
+    ...all('flavor', raw.flavors, { fields: (item) => flavorFields(item, raw, names) }).map((flavor) => ({
+      ...flavor,
+      notes: undefined,
+    })),
     ...all('volume type', raw.volumeTypes, {
       fields: (item) => ({ properties: sorted(item.extra_specs ?? {}), public: item.is_public ?? true }),
     }),
-    ...all('image', raw.images.filter(seenByAll), { made: tagged, fields: imageFields }),
-    ...foundNetworks({ ...input, names, described }),
+    ...all('image', raw.images.filter(seenByAll), { notes: notesInTags, fields: imageFields }),
+    ...foundNetworks({ ...input, names, marked }),
     ...instances(input, names),
     ...relations(raw, names),
     ...quotas(raw, names),
@@ -65,7 +73,7 @@ export function foundObjects(input: FoundInput): readonly FoundObject[] {
 interface Conversion<T> {
   readonly key?: (item: T) => string;
   readonly fields?: (item: T) => Fields;
-  readonly made?: (item: T) => boolean;
+  readonly notes?: NotesReader;
 }
 
 export function namesOf(raw: Pick<RawLists, 'domains' | 'projects' | 'users' | 'groups'>): Names {
@@ -110,10 +118,12 @@ function instances({ raw, mark }: FoundInput, names: Names): readonly FoundObjec
   return raw.instances.flatMap((item) => {
     const project = names.project.get(item.tenant_id);
     if (project === undefined) return [];
-    const made = item.tags?.includes(mark.tag) === true;
+    const notes = notesInMetadata(mark, item);
+    const made = notes !== undefined;
+    const fields = { started: !made || hasStarted(item), enabled: item.status === 'ACTIVE' };
     // One that was rescued from it has its metadata, and stands in for it.
     const key = `${project}/${keyOf(item.metadata?.[NAMED] ?? item.name)}`;
-    return [{ kind: 'instance' as const, key, id: item.id, made, fields: { started: !made || hasStarted(item) } }];
+    return [{ kind: 'instance' as const, key, id: item.id, made, notes, fields }];
   });
 }
 

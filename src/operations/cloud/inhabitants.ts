@@ -1,31 +1,33 @@
 // What lives in what would be removed: asked before the question whether it may go.
 import { plural } from '../../lib/text.ts';
 import type { FoundObject } from '../../model/cloud-objects.ts';
-import type { Service, Session } from '../../openstack/session.ts';
-import { listAll } from '../../openstack/pages.ts';
-import { COMPUTE_VERSION } from './raw.ts';
+import type { Making } from './maker.ts';
+import { listIn } from './raw.ts';
+import type { List, RawImage } from './raw.ts';
 
 interface Inhabitant {
-  readonly name?: string;
-  readonly owner?: string;
+  readonly name?: string | null;
   readonly device_owner?: string;
 }
 
 const MOST_NAMES = 5;
 
 /** `2 instances (web, db), 1 volume`; empty when nothing does. */
-export async function livesIn(session: Session, { kind, id }: FoundObject, signal?: AbortSignal): Promise<string> {
+export async function livesIn(reader: Pick<Making, 'session' | 'signal'>, { kind, id }: FoundObject): Promise<string> {
   if (kind === 'instance') return 'all that is on its disk';
-  const list = async (service: Service, path: string, key: string): Promise<readonly Inhabitant[]> => {
-    if (!session.has(service)) return [];
-    const version = service === 'compute' ? { version: COMPUTE_VERSION } : {};
-    return listAll<Inhabitant>(session, service, { path, key, signal, ...version });
-  };
-  const counted = await countedIn({ kind, id }, list);
+  const counted = await countedIn({ kind, id }, listIn(reader));
   return counted
     .filter(({ items }) => items.length > 0)
     .map(({ one, several, items }) => `${plural(items.length, one, several)}${namesOf(items)}`)
     .join(', ');
+}
+
+/** Glance leaves community and hidden images out of a list unless it is asked for them. */
+export async function imagesOf(list: List, project: string): Promise<readonly RawImage[]> {
+  const lists = [false, true].map(async (hidden) =>
+    list<RawImage>('image', `/images?owner=${project}&visibility=all&os_hidden=${hidden}`, 'images'),
+  );
+  return (await Promise.all(lists)).flat().filter(({ owner }) => owner === project);
 }
 
 interface Counted {
@@ -34,33 +36,30 @@ interface Counted {
   readonly items: readonly Inhabitant[];
 }
 
-async function countedIn(
-  { kind, id }: Pick<FoundObject, 'kind' | 'id'>,
-  list: (service: Service, path: string, key: string) => Promise<readonly Inhabitant[]>,
-): Promise<readonly Counted[]> {
+async function countedIn({ kind, id }: Pick<FoundObject, 'kind' | 'id'>, list: List): Promise<readonly Counted[]> {
   if (kind === 'domain')
     return Promise.all(
       ['project', 'user', 'group'].map(async (one) => ({
         one,
         several: `${one}s`,
-        items: await list('identity', `/${one}s?domain_id=${id}`, `${one}s`),
+        items: await list<Inhabitant>('identity', `/${one}s?domain_id=${id}`, `${one}s`),
       })),
     );
   if (kind === 'subnet') {
-    const ports = (await list('network', `/ports?fixed_ips=subnet_id%3D${id}`, 'ports')).filter(ofInstance);
+    const ports = (await list<Inhabitant>('network', `/ports?fixed_ips=subnet_id%3D${id}`, 'ports')).filter(ofInstance);
     return [{ one: 'address of an instance', several: 'addresses of instances', items: ports }];
   }
   if (kind === 'network') {
-    const ports = (await list('network', `/ports?network_id=${id}`, 'ports')).filter(ofInstance);
+    const ports = (await list<Inhabitant>('network', `/ports?network_id=${id}`, 'ports')).filter(ofInstance);
     return [{ one: 'port of an instance', several: 'ports of instances', items: ports }];
   }
   if (kind !== 'project') return [];
-  const images = await list('image', `/images?owner=${id}`, 'images');
   return [
     { one: 'instance', several: 'instances', items: await list('compute', `/servers?all_tenants=1&project_id=${id}`, 'servers') },
     { one: 'volume', several: 'volumes', items: await list('volume', `/volumes?all_tenants=1&project_id=${id}`, 'volumes') },
     { one: 'snapshot', several: 'snapshots', items: await list('volume', `/snapshots?all_tenants=1&project_id=${id}`, 'snapshots') },
-    { one: 'image', several: 'images', items: images.filter(({ owner }) => owner === id) },
+    { one: 'backup', several: 'backups', items: await list('volume', `/backups?all_tenants=1&project_id=${id}`, 'backups') },
+    { one: 'image', several: 'images', items: await imagesOf(list, id) },
   ]; // prettier-ignore
 }
 
@@ -69,7 +68,7 @@ function ofInstance({ device_owner: owner }: Inhabitant): boolean {
 }
 
 function namesOf(items: readonly Inhabitant[]): string {
-  const names = items.flatMap(({ name }) => (name === undefined || name === '' ? [] : [name]));
+  const names = items.flatMap(({ name }) => (typeof name !== 'string' || name === '' ? [] : [name]));
   if (names.length === 0) return '';
   return ` (${names.slice(0, MOST_NAMES).join(', ')}${names.length > MOST_NAMES ? ', …' : ''})`;
 }

@@ -3,10 +3,11 @@
 import { namesIn, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { FieldChange, WantedObject } from '../../model/cloud-objects.ts';
 import { HastackError } from '../../model/error.ts';
+import { removeSetting } from '../../openstack/owned.ts';
 import type { Service } from '../../openstack/session.ts';
 import { QUOTAS } from './found.ts';
 import type { Limits } from './raw.ts';
-import { changesFromNothing, propertiesIn, renamed, send, textsIn } from './maker.ts';
+import { changesFromNothing, descriptionFor, propertiesIn, removeMarked, renamed, send, textsIn } from './maker.ts';
 import type { Maker, Making, Update } from './maker.ts';
 
 const FLAVOR_SIZES = ['vcpus', 'ram', 'disk', 'swap'];
@@ -19,11 +20,11 @@ export const flavorMaker: Maker = {
     if (sizes.length === 0) return settleFlavor(making, change);
     if (!found.made) throw cannotChange(object, sizes);
     // Flavors do not change. Instances keep what they were made with; the new one takes the id, which others may have noted.
-    await send(making, `compute DELETE /flavors/${found.id}`);
+    await removeMarked(making, 'flavor', found.id);
     await makeFlavor(making, object, found.id);
   },
   remove: async (making, { id }) => {
-    await send(making, `compute DELETE /flavors/${id}`);
+    await removeMarked(making, 'flavor', id);
   },
 };
 
@@ -49,7 +50,7 @@ async function makeFlavor(making: Making, object: WantedObject, id?: string): Pr
 async function settleFlavor(making: Making, { object, found, fields }: Update): Promise<void> {
   for (const { field, from, to } of fields) {
     // oxlint-disable-next-line no-await-in-loop
-    if (field === 'properties') await setProperties(making, { from, to }, { service: 'compute', path: `/flavors/${found.id}/os-extra_specs` }); // prettier-ignore
+    if (field === 'properties') await setProperties(making, { from, to }, { kind: 'flavor property', id: found.id, service: 'compute', path: `/flavors/${found.id}/os-extra_specs` }); // prettier-ignore
     if (field !== 'projects') continue;
     const change = async (action: string, project: string): Promise<unknown> =>
       send(making, `compute POST /flavors/${found.id}/action`, {
@@ -74,6 +75,8 @@ function cannotChange(object: WantedObject, fields: readonly FieldChange[]): Has
 }
 
 interface Specs {
+  readonly kind: 'flavor property' | 'volume type property';
+  readonly id: string;
   readonly service: Service;
   readonly path: `/${string}`;
 }
@@ -81,17 +84,17 @@ interface Specs {
 async function setProperties(
   making: Making,
   { from, to }: Pick<FieldChange, 'from' | 'to'>,
-  { service, path }: Specs,
+  { kind, id, service, path }: Specs,
 ): Promise<void> {
   const [before, after] = [propertiesIn(from), propertiesIn(to)];
   const gone = Object.keys(before).filter((name) => !Object.hasOwn(after, name));
   if (Object.keys(after).length > 0) await send(making, `${service} POST ${path}`, { extra_specs: after });
-  await Promise.all(gone.map((name) => send(making, `${service} DELETE ${path}/${encodeURIComponent(name)}`)));
+  await Promise.all(gone.map((name) => removeSetting(making.session, { kind, id, name }, making.signal)));
 }
 
 export const volumeTypeMaker: Maker = {
   create: async (making, { key, fields }) => {
-    const { description } = making.mark;
+    const description = descriptionFor(making, key);
     const type = { name: ownName(key), description, extra_specs: fields['properties'] ?? {} };
     const made = await send<{ readonly volume_type: { readonly id: string } }>(making, 'volume POST /types', {
       volume_type: type,
@@ -99,11 +102,16 @@ export const volumeTypeMaker: Maker = {
     return made.volume_type.id;
   },
   update: async (making, { found, fields }) => {
-    const specs = { service: 'volume', path: `/types/${found.id}/extra_specs` } as const;
+    const specs = {
+      kind: 'volume type property',
+      id: found.id,
+      service: 'volume',
+      path: `/types/${found.id}/extra_specs`,
+    } as const;
     await Promise.all(fields.map((change) => setProperties(making, change, specs)));
   },
   remove: async (making, { id }) => {
-    await send(making, `volume DELETE /types/${id}`);
+    await removeMarked(making, 'volume type', id);
   },
 };
 
@@ -124,7 +132,7 @@ export const keyPairMaker: Maker = {
 
 async function removeKeyPair(making: Making, object: Pick<WantedObject, 'key'> & Partial<WantedObject>): Promise<void> {
   const user = making.ids.get('user', outerKey(object.key), object);
-  await send(making, `compute DELETE /os-keypairs/${encodeURIComponent(ownName(object.key))}?user_id=${user}`);
+  await removeSetting(making.session, { kind: 'key pair', user, name: ownName(object.key) }, making.signal);
 }
 
 export const quotaMaker: Maker = {

@@ -2,10 +2,11 @@
 // Upstream: https://docs.openstack.org/api-ref/identity/v3/
 import { namesIn, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { WantedObject } from '../../model/cloud-objects.ts';
-import { HastackError } from '../../model/error.ts';
-import { livesIn } from './inhabitants.ts';
-import { renamed, send } from './maker.ts';
+import { assertOwned, removeSetting } from '../../openstack/owned.ts';
+import { descriptionFor, removeMarked, renamed, send } from './maker.ts';
 import type { Maker, Making } from './maker.ts';
+import { notesFor, tagsWith } from './mark.ts';
+import { assertUnused } from './obstacles.ts';
 
 /** A right that is given by the spec, or was. */
 type Related = Pick<WantedObject, 'key'> & Partial<Pick<WantedObject, 'at'>>;
@@ -20,29 +21,28 @@ function domainOf({ ids }: Making, object: WantedObject): string {
 
 export const domainMaker: Maker = {
   create: async (making, { key }) => {
-    const body = { domain: { name: ownName(key), description: making.mark.description } };
+    const body = { domain: { name: ownName(key), description: descriptionFor(making, key) } };
     return (await send<{ readonly domain: Made }>(making, 'identity POST /domains', body)).domain.id;
   },
   remove: async (making, found) => {
-    const { id, key } = found;
-    // Keystone would take them along, and leave their instances running for nobody.
-    const left = await livesIn(making.session, found, making.signal);
-    if (left !== '')
-      throw new HastackError({
-        code: 'refused',
-        message: `the domain ${ownName(key)} still has ${left}`,
-        hint: 'keep it in the spec, or remove these first',
-      });
+    const { id } = found;
+    await assertUnused(making, found);
+    await assertOwned(making.session, { kind: 'domain', id, owner: { mark: making.mark }, signal: making.signal });
     // Keystone removes only what is off.
     await send(making, `identity PATCH /domains/${id}`, { domain: { enabled: false } });
-    await send(making, `identity DELETE /domains/${id}`);
+    await removeMarked(making, 'domain', id);
   },
 };
 
 export const projectMaker: Maker = {
   create: async (making, object) => {
     const { key, fields } = object;
-    const project = { name: ownName(key), domain_id: domainOf(making, object), tags: [making.mark.tag], ...fields };
+    const project = {
+      name: ownName(key),
+      domain_id: domainOf(making, object),
+      tags: tagsWith(making.mark, notesFor(key)),
+      ...fields,
+    };
     return (await send<{ readonly project: Made }>(making, 'identity POST /projects', { project })).project.id;
   },
   update: async (making, { found, fields }) => {
@@ -53,21 +53,28 @@ export const projectMaker: Maker = {
 
 export const groupMaker: Maker = {
   create: async (making, object) => {
-    const { description } = making.mark;
+    const description = descriptionFor(making, object.key);
     const group = { name: ownName(object.key), domain_id: domainOf(making, object), description };
     return (await send<{ readonly group: Made }>(making, 'identity POST /groups', { group })).group.id;
   },
   remove: async (making, { id }) => {
-    await send(making, `identity DELETE /groups/${id}`);
+    await removeMarked(making, 'group', id);
   },
 };
 
 export const userMaker: Maker = {
   create: async (making, object) => {
     const { key, fields } = object;
-    const { description } = making.mark;
+    const description = descriptionFor(making, object.key);
     const password = making.passwordOf(key);
-    const user = { name: ownName(key), domain_id: domainOf(making, object), description, password, ...fields };
+    const user = {
+      name: ownName(key),
+      domain_id: domainOf(making, object),
+      description,
+      password,
+      enabled: true,
+      ...fields,
+    };
     return (await send<{ readonly user: Made }>(making, 'identity POST /users', { user })).user.id;
   },
   update: async (making, { found, fields }) => {
@@ -75,42 +82,51 @@ export const userMaker: Maker = {
     await send(making, `identity PATCH /users/${found.id}`, { user });
   },
   remove: async (making, { id }) => {
-    await send(making, `identity DELETE /users/${id}`);
+    await removeMarked(making, 'user', id);
   },
 };
 
 export const membershipMaker: Maker = {
   create: async (making, object) => {
-    await send(making, `identity PUT ${membershipPath(making, object)}`);
+    const { group, user } = membershipIds(making, object);
+    await send(making, `identity PUT /groups/${group}/users/${user}`);
     return object.key;
   },
   remove: async (making, found) => {
-    await send(making, `identity DELETE ${membershipPath(making, found)}`);
+    await removeSetting(making.session, { kind: 'membership', ...membershipIds(making, found) }, making.signal);
   },
 };
 
-function membershipPath({ ids }: Making, object: Related): `/${string}` {
+function membershipIds({ ids }: Making, object: Related): { readonly group: string; readonly user: string } {
   const names = object.key.split('/');
   const group = ids.get('group', names.slice(0, 2).join('/'), object);
   const user = ids.get('user', names.slice(2).join('/'), object);
-  return `/groups/${group}/users/${user}`;
+  return { group, user };
 }
 
 export const roleMaker: Maker = {
   create: async (making, object) => {
-    await send(making, `identity PUT ${rolePath(making, object)}`);
+    const { project, holder, id, role } = roleIds(making, object);
+    await send(making, `identity PUT /projects/${project}/${holder}s/${id}/roles/${role}`);
     return object.key;
   },
   remove: async (making, found) => {
-    await send(making, `identity DELETE ${rolePath(making, found)}`);
+    await removeSetting(making.session, { kind: 'role', ...roleIds(making, found) }, making.signal);
   },
 };
 
-function rolePath({ ids }: Making, object: Related): `/${string}` {
+interface Assignment {
+  readonly project: string;
+  readonly holder: 'user' | 'group';
+  readonly id: string;
+  readonly role: string;
+}
+
+function roleIds({ ids }: Making, object: Related): Assignment {
   const names = object.key.split('/');
   const kind = names[2] === 'group' ? 'group' : 'user';
   const project = ids.get('project', names.slice(0, 2).join('/'), object);
   const person = ids.get(kind, names.slice(3, 5).join('/'), object);
   const role = ids.role(namesIn(object.key).at(-1) ?? '', object);
-  return `/projects/${project}/${kind}s/${person}/roles/${role}`;
+  return { project, holder: kind, id: person, role };
 }

@@ -6,8 +6,11 @@ import { ownName } from '../../model/cloud-objects.ts';
 import type { FieldChange, Fields, WantedObject } from '../../model/cloud-objects.ts';
 import { HastackError } from '../../model/error.ts';
 import { checksumOf, downloadText, requireReadable, withDownload } from '../../net/download.ts';
-import { propertiesIn, send } from './maker.ts';
+import { importStaged, needsImport } from './import-image.ts';
+import { propertiesIn, removeMarked, send, textIn } from './maker.ts';
 import type { Maker, Making } from './maker.ts';
+import { notesFor, tagsWith } from './mark.ts';
+import type { RawImage } from './raw.ts';
 
 /** An image of tens of GB over a slow line. */
 const TRANSFER_MS = 4 * 3_600_000;
@@ -16,24 +19,29 @@ const LIST_MS = 60_000;
 export const imageMaker: Maker = {
   create: async (making, object) => withSource(making, object, async (path) => upload(making, object, path)),
   update: async (making, { object, found, fields }) => {
-    if (fields.some(({ field }) => field === 'uploaded')) {
+    const settings = fields.filter(({ field }) => field !== 'uploaded');
+    if (settings.length < fields.length && !(await isActive(making, found.id))) {
       if (!found.made) throw withoutData(object);
-      await send(making, `image DELETE /images/${found.id}`);
+      await removeMarked(making, 'image', found.id);
       making.ids.add('image', object.key, await imageMaker.create(making, object));
       return;
     }
-    await making.session.request('image', {
-      method: 'PATCH',
-      path: `/images/${found.id}`,
-      headers: { 'content-type': 'application/openstack-images-v2.1-json-patch' },
-      body: fields.flatMap(patchesFor),
-      signal: making.signal,
-    });
+    if (settings.length > 0) await patchImage(making, found.id, settings.flatMap(patchesFor));
   },
   remove: async (making, { id }) => {
-    await send(making, `image DELETE /images/${id}`);
+    await removeMarked(making, 'image', id);
   },
 };
+
+export async function patchImage({ session, signal }: Making, id: string, body: readonly unknown[]): Promise<void> {
+  const headers = { 'content-type': 'application/openstack-images-v2.1-json-patch' };
+  await session.request('image', { method: 'PATCH', path: `/images/${id}`, headers, body, signal });
+}
+
+/** Glance finishes an import even if the run that started it was killed. */
+async function isActive(making: Making, id: string): Promise<boolean> {
+  return (await send<RawImage>(making, `image GET /images/${id}`)).status === 'active';
+}
 
 const WORDS: Readonly<Record<string, string>> = { minDisk: 'min_disk', minRam: 'min_ram', visibility: 'visibility' };
 
@@ -48,6 +56,7 @@ function patchesFor({ field, to }: FieldChange): readonly unknown[] {
 }
 
 async function upload(making: Making, { key, fields, once = {} }: WantedObject, file: string): Promise<string> {
+  const imported = await needsImport(making, textIn(once['format']));
   const { id } = await send<{ readonly id: string }>(making, 'image POST /images', {
     ...propertiesIn(fields['properties']),
     name: ownName(key),
@@ -56,15 +65,16 @@ async function upload(making: Making, { key, fields, once = {} }: WantedObject, 
     visibility: fields['visibility'],
     min_disk: fields['minDisk'],
     min_ram: fields['minRam'],
-    tags: [making.mark.tag],
+    tags: tagsWith(making.mark, notesFor(key)),
   });
   await making.session.request('image', {
     method: 'PUT',
-    path: `/images/${id}/file`,
+    path: `/images/${id}/${imported ? 'stage' : 'file'}`,
     bodyFile: file,
     deadlineMs: TRANSFER_MS,
     signal: making.signal,
   });
+  if (imported) await importStaged(making, id, TRANSFER_MS);
   return id;
 }
 

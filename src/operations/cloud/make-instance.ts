@@ -7,7 +7,7 @@ import { isStatus } from '../../openstack/api-error.ts';
 import { errorText } from '../verify/error-text.ts';
 import { hasStarted } from './found.ts';
 import { NAMED } from './mark.ts';
-import { propertiesIn, send, textIn, textsIn } from './maker.ts';
+import { propertiesIn, removeMarked, send, textIn, textsIn } from './maker.ts';
 import type { Maker, Making } from './maker.ts';
 import type { RawInstance } from './raw.ts';
 
@@ -37,9 +37,21 @@ export const instanceMaker: Maker = {
   remove: async (making, { id }) => remove(making, id),
 };
 
+/** An instance in any other state than running or stopped is left as it is. */
+export async function setPower(making: Making, id: string, power: 'on' | 'off'): Promise<void> {
+  const [from, action] = power === 'on' ? ['SHUTOFF', 'os-start'] : ['ACTIVE', 'os-stop'];
+  const { server } = await send<{ readonly server: RawInstance }>(making, `compute GET /servers/${id}`);
+  if (server.status !== from) return;
+  if (server['OS-EXT-STS:task_state'] !== `powering-${power}`)
+    await send(making, `compute POST /servers/${id}/action`, { [action]: null });
+  await watch(making, id, { what: `the instance ${id} to power ${power}`, until: ({ status }) => status !== from });
+}
+
 function serverBody({ ids, mark }: Making, object: WantedObject): unknown {
   const { image, flavor, networks, securityGroups, volume, userData, properties } = object.once ?? {};
   const source = ids.get('image', keyOf(textIn(image)), object);
+  // Nova takes an id in place of the name, which users can change.
+  const group = (name: string): string => ids.find('security group', `${outerKey(object.key)}/${keyOf(name)}`) ?? name;
   const root = { uuid: source, source_type: 'image', destination_type: 'volume', boot_index: 0, volume_size: volume };
   return {
     name: ownName(object.key),
@@ -48,7 +60,9 @@ function serverBody({ ids, mark }: Making, object: WantedObject): unknown {
       ? { imageRef: source }
       : { block_device_mapping_v2: [{ ...root, delete_on_termination: true }] }),
     networks: textsIn(networks).map((name) => ({ uuid: ids.network(outerKey(object.key), keyOf(name), object) })),
-    ...(securityGroups === undefined ? {} : { security_groups: textsIn(securityGroups).map((name) => ({ name })) }),
+    ...(securityGroups === undefined
+      ? {}
+      : { security_groups: textsIn(securityGroups).map((name) => ({ name: group(name) })) }),
     ...(typeof userData === 'string' ? { user_data: Buffer.from(userData).toString('base64') } : {}),
     metadata: { ...propertiesIn(properties), [NAMED]: ownName(object.key) },
     tags: [mark.tag],
@@ -61,7 +75,11 @@ async function built(making: Making, id: string, object: WantedObject): Promise<
 
 /** Its ports, its image and its share of the quota are free only when it is gone. */
 async function remove(making: Making, id: string): Promise<void> {
-  await send(making, `compute DELETE /servers/${id}`);
+  await removeMarked(making, 'instance', id).catch(async (error: unknown) => {
+    // For an instance without a host, the API calls the other services itself, and answers 500 if one connection drops.
+    if (!isStatus(error, 500)) throw error;
+    await removeMarked(making, 'instance', id);
+  });
   await watch(making, id, { what: `the instance ${id} to go`, until: ({ status }) => status === 'SOFT_DELETED' });
 }
 

@@ -3,10 +3,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { keyOf, namesIn, objectName, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { FieldChange, Fields, WantedObject } from '../../model/cloud-objects.ts';
-import { listAll } from '../../openstack/pages.ts';
+import { assertOwned, detachRouterPort, removeOwned } from '../../openstack/owned.ts';
+import type { Owner } from '../../openstack/owned.ts';
 import { ruleText } from './found-network.ts';
-import { changesFromNothing, renamed, send, textsIn } from './maker.ts';
+import { changesFromNothing, descriptionFor, removeMarked, renamed, send, textsIn } from './maker.ts';
 import type { Maker, Making, Update } from './maker.ts';
+import { assertUnused } from './obstacles.ts';
+import { isRouterInterface, isSparePort, portsOf } from './ports.ts';
 import type { RawRouter, RawRule } from './raw.ts';
 
 interface Made {
@@ -29,7 +32,7 @@ export const networkMaker: Maker = {
     const network = {
       name: ownName(object.key),
       project_id: ownerOf(making, object),
-      description: making.mark.description,
+      description: descriptionFor(making, object.key),
       ...(physical === undefined ? {} : provider),
       ...(external === undefined ? {} : { 'router:external': external }),
       ...(shared === undefined ? {} : { shared }),
@@ -48,36 +51,37 @@ export const networkMaker: Maker = {
     await send(making, `network PUT /networks/${found.id}`, { network: renamed(fields, words) });
   },
   remove: async (making, { id }) => {
+    await assertRemovable(making, 'network', id);
     await removePorts(making, `network_id=${id}`);
-    await send(making, `network DELETE /networks/${id}`);
+    await removeMarked(making, 'network', id);
   },
 };
 
-interface Port extends Made {
-  readonly fixed_ips: readonly { readonly subnet_id: string }[];
-  readonly device_id: string;
-  readonly device_owner: string;
+/** Before anything is detached from it. */
+async function assertRemovable(making: Making, kind: 'network' | 'subnet' | 'router', id: string): Promise<void> {
+  await assertOwned(making.session, { kind, id, owner: { mark: making.mark }, signal: making.signal });
+  await assertUnused(making, { kind, id });
 }
 
-async function portsOf(making: Making, query: string): Promise<readonly Port[]> {
-  return listAll<Port>(making.session, 'network', { path: `/ports?${query}`, key: 'ports', signal: making.signal });
+interface Detaching {
+  /** An interface that also has addresses on other subnets keeps those. */
+  readonly subnet?: string;
+  /** Of the routers; hastack's mark unless given. */
+  readonly owner?: Owner;
 }
 
-/** Those of the services themselves go with what they serve. With `subnet`, one that has addresses on others keeps these. */
-async function removePorts(making: Making, query: string, subnet?: string): Promise<void> {
+/** Removes router interfaces and hastack's own spare ports. No other port is ever touched. */
+async function removePorts(
+  making: Making,
+  query: string,
+  { subnet, owner = { mark: making.mark } }: Detaching = {},
+): Promise<void> {
+  const { session, signal } = making;
   const removals = (await portsOf(making, query)).map(async (port) => {
-    const { id, device_id: device, device_owner: owner } = port;
-    const kept = subnet === undefined ? [] : port.fixed_ips.filter((each) => each.subnet_id !== subnet);
-    if (/router_interface|ha_router_replicated/.test(owner))
-      await send(
-        making,
-        `network PUT /routers/${device}/remove_router_interface`,
-        kept.length === 0 ? { port_id: id } : { subnet_id: subnet },
-      );
-    else if (!owner.startsWith('network:'))
-      await (kept.length === 0
-        ? send(making, `network DELETE /ports/${id}`)
-        : send(making, `network PUT /ports/${id}`, { port: { fixed_ips: kept } }));
+    const only = port.fixed_ips.some((each) => each.subnet_id !== subnet) ? subnet : undefined;
+    if (isRouterInterface(port))
+      await detachRouterPort(session, { router: port.device_id, port: port.id, subnet: only, owner, signal });
+    else if (isSparePort(making, port)) await removeMarked(making, 'port', port.id);
   });
   await Promise.all(removals);
 }
@@ -107,15 +111,16 @@ export const subnetMaker: Maker = {
     await send(making, `network PUT /subnets/${found.id}`, { subnet });
   },
   remove: async (making, { id }) => {
-    await removePorts(making, `fixed_ips=subnet_id%3D${id}`, id);
-    await send(making, `network DELETE /subnets/${id}`);
+    await assertRemovable(making, 'subnet', id);
+    await removePorts(making, `fixed_ips=subnet_id%3D${id}`, { subnet: id });
+    await removeMarked(making, 'subnet', id);
   },
 };
 
 /** A router that connects the network already has an address on its earlier subnets only. */
 async function joinRouters(making: Making, made: { readonly network: string; readonly subnet: string }): Promise<void> {
   const ports = await portsOf(making, `network_id=${made.network}`);
-  const sides = ports.filter(({ device_owner: owner }) => /router_interface|ha_router_replicated/.test(owner));
+  const sides = ports.filter(isRouterInterface);
   for (const router of new Set(sides.map(({ device_id: device }) => device)))
     // oxlint-disable-next-line no-await-in-loop
     await send(making, `network PUT /routers/${router}/add_router_interface`, { subnet_id: made.subnet });
@@ -136,7 +141,7 @@ export const routerMaker: Maker = {
     const router = {
       name: ownName(object.key),
       project_id: ownerOf(making, object),
-      description: making.mark.description,
+      description: descriptionFor(making, object.key),
       ...gatewayBody(making, object),
     };
     const { id } = (await send<{ readonly router: Made }>(making, 'network POST /routers', { router })).router;
@@ -153,9 +158,10 @@ export const routerMaker: Maker = {
     if (fields.some(({ field }) => field !== 'routes')) await tellRoutes(making, object, found.id);
   },
   remove: async (making, { id }) => {
+    await assertRemovable(making, 'router', id);
     await send(making, `network PUT /routers/${id}`, { router: { routes: [] } });
     await removePorts(making, `device_id=${id}`);
-    await send(making, `network DELETE /routers/${id}`);
+    await removeMarked(making, 'router', id);
   },
 };
 
@@ -213,7 +219,9 @@ async function connect(making: Making, { object, router, change }: Connection): 
   const network = (name: string): string => making.ids.network(project, keyOf(name), object);
   for (const name of before.filter((each) => !after.includes(each)))
     // oxlint-disable-next-line no-await-in-loop
-    await removePorts(making, `device_id=${router}&network_id=${network(name)}`);
+    await removePorts(making, `device_id=${router}&network_id=${network(name)}`, {
+      owner: { project: ownerOf(making, object) },
+    });
   for (const name of after.filter((each) => !before.includes(each))) {
     const id = network(name);
     const own = making.ids.find('network', `${project}/${keyOf(name)}`) === id;
@@ -266,7 +274,7 @@ export const securityGroupMaker: Maker = {
   },
   update: async (making, { object, found }) => settleRules(making, found.id, object),
   remove: async (making, { id }) => {
-    await send(making, `network DELETE /security-groups/${id}`);
+    await removeMarked(making, 'security group', id);
   },
 };
 
@@ -280,24 +288,36 @@ async function defaultGroup(making: Making, project: string): Promise<string> {
 }
 
 async function newGroup(making: Making, name: string, project: string): Promise<string> {
-  const body = { security_group: { name, project_id: project, description: making.mark.description } };
+  const body = { security_group: { name, project_id: project, description: descriptionFor(making, keyOf(name)) } };
   const made = await send<{ readonly security_group: Made }>(making, 'network POST /security-groups', body);
   return made.security_group.id;
 }
 
-async function settleRules(making: Making, id: string, { fields }: WantedObject): Promise<void> {
-  const wanted = new Set(textsIn(fields['allowed']));
+async function settleRules(making: Making, id: string, object: WantedObject): Promise<void> {
+  const wanted = new Set(textsIn(object.fields['allowed']));
   const { security_group: group } = await send<{
     readonly security_group: { readonly project_id: string; readonly security_group_rules: readonly RawRule[] };
   }>(making, `network GET /security-groups/${id}`);
-  const rules = group.security_group_rules.map((rule) => ({ id: rule.id, text: ruleText(rule) }));
+  const rules = group.security_group_rules.map((rule) => ({
+    id: rule.id,
+    project: rule.project_id,
+    text: ruleText(rule),
+  }));
   const there = new Set(rules.map(({ text }) => text));
   const added = [...wanted]
     .filter((text) => !there.has(text))
     .map((text) => ({ security_group_id: id, project_id: group.project_id, ...ruleBody(text) }));
   if (added.length > 0) await send(making, 'network POST /security-group-rules', { security_group_rules: added });
   const gone = rules.filter(({ text }) => text !== undefined && !wanted.has(text));
-  await Promise.all(gone.map((rule) => send(making, `network DELETE /security-group-rules/${rule.id}`)));
+  // A rule that an administrator added carries the administrator's project, so the group's owner is the one to check.
+  const { session, signal } = making;
+  if (gone.length > 0)
+    await assertOwned(session, { kind: 'security group', id, owner: { project: ownerOf(making, object) }, signal });
+  await Promise.all(
+    gone.map((rule) =>
+      removeOwned(session, { kind: 'security group rule', id: rule.id, owner: { project: rule.project }, signal }),
+    ),
+  );
 }
 
 /** `tcp 8000-8010 from 10.0.0.0/8`, the opposite of ruleText. */

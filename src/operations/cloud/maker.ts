@@ -3,8 +3,11 @@
 import type { FieldChange, FoundObject, Value, WantedObject } from '../../model/cloud-objects.ts';
 import type { Clock } from '../../model/clock.ts';
 import type { HttpRequest } from '../../net/http.ts';
+import type { OwnedKind } from '../../openstack/owned-kinds.ts';
+import { removeOwned } from '../../openstack/owned.ts';
 import type { Service, Session } from '../../openstack/session.ts';
 import type { Ids } from './ids.ts';
+import { descriptionWith, notesFor } from './mark.ts';
 import type { Mark } from './mark.ts';
 import { COMPUTE_VERSION } from './raw.ts';
 
@@ -19,6 +22,8 @@ export interface Making {
   readonly passwordOf: (key: string) => string;
   /** Where images are kept while they are fetched. */
   readonly scratch: string;
+  /** Glance stores images in Ceph, where only raw ones can be cloned. */
+  readonly imagesInCeph: boolean;
   /** What the operator has to do outside of the cloud. */
   readonly tell: (message: string) => void;
   readonly signal?: AbortSignal | undefined;
@@ -50,6 +55,16 @@ export async function send<T = unknown>(
   const [service, method, path] = request.split(' ', 3) as [Service, Method, string];
   const version = service === 'compute' ? { version: COMPUTE_VERSION } : {};
   return session.request<T>(service, { method, path, body, signal, ...version });
+}
+
+/** Deletes an object if it still has hastack's mark. */
+export async function removeMarked({ session, mark, signal }: Making, kind: OwnedKind, id: string): Promise<void> {
+  await removeOwned(session, { kind, id, owner: { mark }, signal });
+}
+
+/** The description of a new object: the mark, with the name in the spec. */
+export function descriptionFor({ mark }: Making, key: string): string {
+  return descriptionWith(mark, notesFor(key));
 }
 
 /** The new values of what changed, by the words of the service. Fields without one are left out. */

@@ -1,7 +1,7 @@
 // What has to change for a cloud to hold what a spec wants, in the order in which it is done: what goes may stand in the way
 // of what comes. Compared by names, and only what the spec says; only what hastack made is ever removed. Pure.
 import { isDeepStrictEqual } from 'node:util';
-import { OBJECT_KINDS, REMOVED_IN_ORDER, kindOf, objectName, outerKey } from '../../model/cloud-objects.ts';
+import { OBJECT_KINDS, REMOVED_IN_ORDER, kindOf, objectName, outerKey, partiesOf } from '../../model/cloud-objects.ts';
 import type {
   FieldChange,
   FoundObject,
@@ -12,6 +12,7 @@ import type {
 } from '../../model/cloud-objects.ts';
 import { grouped } from '../../lib/grouped.ts';
 import { HastackError } from '../../model/error.ts';
+import { notesFor } from './mark.ts';
 
 export function planObjects(wanted: readonly WantedObject[], found: readonly FoundObject[]): readonly ObjectChange[] {
   const there = grouped(found, idOf);
@@ -23,7 +24,7 @@ export function planObjects(wanted: readonly WantedObject[], found: readonly Fou
     if (match === undefined) return [{ action: 'create', object }];
     // Nothing refers to an instance, and its users may have as many of one name as they like.
     if (same.length > 1 && own.length !== 1 && object.kind !== 'instance') throw ambiguous(object, same);
-    const fields = differences(object, match);
+    const fields = [...differences(object, match), ...markChanges(object, match)];
     return fields.length === 0 ? [] : [{ action: 'update', object, found: match, fields }];
   });
   return [...leftovers(found, known), ...changes.toSorted((a, b) => rank(a) - rank(b))];
@@ -52,7 +53,7 @@ function leftovers(found: readonly FoundObject[], known: ReadonlySet<string>): r
   const gone = found.filter((object) => object.made && !known.has(idOf(object)));
   const ids = new Set(gone.map(idOf));
   const goesAnyway = ({ kind, key }: Pick<FoundObject, 'kind' | 'key'>): boolean => {
-    if (kind === 'role' || kind === 'membership') return partiesOf(kind, key).some((party) => ids.has(party));
+    if (kind === 'role' || kind === 'membership') return partiesOf({ kind, key }).some((party) => ids.has(idOf(party)));
     const holder = HOLDERS[kind];
     if (holder === undefined) return false;
     const outer = { kind: holder, key: outerKey(key) };
@@ -64,17 +65,19 @@ function leftovers(found: readonly FoundObject[], known: ReadonlySet<string>): r
     .toSorted((a, b) => REMOVED_IN_ORDER.indexOf(kindOf(a)) - REMOVED_IN_ORDER.indexOf(kindOf(b)));
 }
 
-/** Who and what a right is about: it ends with either. */
-function partiesOf(kind: 'role' | 'membership', key: string): readonly string[] {
-  const names = key.split('/');
-  const [first, last] = [
-    names.slice(0, 2).join('/'),
-    names
-      .slice(kind === 'role' ? 3 : 2)
-      .slice(0, 2)
-      .join('/'),
-  ];
-  return kind === 'role' ? [`project ${first}`, `${names[2]} ${last}`] : [`group ${first}`, `user ${last}`];
+/** Whether it changes hastack's mark, and not a field of the spec. */
+export function isMarkChange({ field }: FieldChange): boolean {
+  return ['mark', 'retired', 'deleting'].includes(field);
+}
+
+/** An instance has its name from its creation on; Nova refuses new metadata in many states. */
+function markChanges({ kind, key }: WantedObject, { notes }: FoundObject): readonly FieldChange[] {
+  if (notes === undefined) return [];
+  return [
+    ...(kind === 'instance' ? [] : [{ field: 'mark', from: notes.name ?? null, to: notesFor(key).name }]),
+    { field: 'retired', from: notes.retired ?? null, to: null },
+    { field: 'deleting', from: notes.deleting ?? null, to: null },
+  ].filter(({ from, to }) => from !== to);
 }
 
 function differences(object: WantedObject, { fields }: FoundObject): readonly FieldChange[] {

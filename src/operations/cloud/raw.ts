@@ -8,6 +8,8 @@ export interface Named {
   readonly id: string;
   readonly name: string;
   readonly description?: string | null;
+  /** The service's name for it, where `name` has been replaced by the one in the spec. */
+  readonly renamedTo?: string;
 }
 export interface InDomain extends Named {
   readonly domain_id: string;
@@ -80,6 +82,7 @@ export interface RawRouter extends Owned {
 }
 export interface RawRule {
   readonly id: string;
+  readonly project_id: string;
   readonly direction: string;
   readonly ethertype: string;
   readonly protocol: string | null;
@@ -103,6 +106,7 @@ export interface RawInstance extends Named {
   readonly tags?: readonly string[];
   readonly metadata?: Readonly<Record<string, string>>;
   readonly fault?: { readonly message: string };
+  readonly 'OS-EXT-STS:task_state'?: string | null;
   readonly 'OS-SRV-USG:launched_at'?: string | null;
 }
 export type Limits = Readonly<Record<string, number>>;
@@ -154,19 +158,14 @@ export interface ReadInput {
   readonly session: Session;
   /** Of the instances that hastack made. */
   readonly tag: string;
-  readonly detailsOf: (lists: RawLists) => Details;
+  readonly lists: RawLists;
+  readonly wanted: Details;
   readonly signal?: AbortSignal | undefined;
 }
 
-export async function readRaw({ session, tag, detailsOf, signal }: ReadInput): Promise<RawCloud> {
+export async function readRaw({ session, tag, lists, wanted, signal }: ReadInput): Promise<RawCloud> {
   const limit = limiter(AT_ONCE);
-  const list = async <T>(service: Service, path: string, key: string): Promise<readonly T[]> => {
-    if (!session.has(service)) return [];
-    const version = service === 'compute' ? { version: COMPUTE_VERSION } : {};
-    return limit(() => listAll<T>(session, service, { path, key, signal, ...version }));
-  };
-  const lists = await readLists(list);
-  const wanted = detailsOf(lists);
+  const list = listIn({ session, signal }, limit);
   const each = async <T>(ids: readonly string[], read: (id: string) => Promise<T>): Promise<ReadonlyMap<string, T>> =>
     new Map(await Promise.all(ids.map(async (id) => [id, await read(id)] as const)));
   const quota =
@@ -198,7 +197,16 @@ export async function readRaw({ session, tag, detailsOf, signal }: ReadInput): P
   return { ...lists, instances, computeQuotas, volumeQuotas, keyPairs, members, access };
 }
 
-type List = <T>(service: Service, path: string, key: string) => Promise<readonly T[]>;
+export type List = <T>(service: Service, path: string, key: string) => Promise<readonly T[]>;
+
+/** A service that the cloud does not have has empty lists. */
+export function listIn({ session, signal }: Pick<ReadInput, 'session' | 'signal'>, limit = limiter(AT_ONCE)): List {
+  return async <T>(service: Service, path: string, key: string): Promise<readonly T[]> => {
+    if (!session.has(service)) return [];
+    const version = service === 'compute' ? { version: COMPUTE_VERSION } : {};
+    return limit(() => listAll<T>(session, service, { path, key, signal, ...version }));
+  };
+}
 
 const ROUTER_PORTS = [
   'network:router_interface',
@@ -206,7 +214,7 @@ const ROUTER_PORTS = [
   'network:ha_router_replicated_interface',
 ];
 
-async function readLists(list: List): Promise<RawLists> {
+export async function readLists(list: List): Promise<RawLists> {
   const ports = `/ports?fields=id&fields=device_id&fields=network_id&fields=fixed_ips${ROUTER_PORTS.map((owner) => `&device_owner=${owner}`).join('')}`;
   const domains = list<Named>('identity', '/domains', 'domains');
   // A domain that is kept in LDAP is only listed by itself.

@@ -1,32 +1,53 @@
 // A cloud as it is: every list once, and quotas, keys and members only of those that the spec speaks of.
-import type { CloudObject, FoundObject } from '../../model/cloud-objects.ts';
+import type { CloudObject, FoundObject, WantedObject } from '../../model/cloud-objects.ts';
 import type { Session } from '../../openstack/session.ts';
 import { foundObjects, namesOf } from './found.ts';
 import { Ids } from './ids.ts';
 import type { Mark } from './mark.ts';
-import { readRaw } from './raw.ts';
+import { notesInTags } from './mark.ts';
+import { withExistingNumbers } from './numbering.ts';
+import { listIn, readLists, readRaw } from './raw.ts';
 import type { Details, RawLists } from './raw.ts';
+import { withSpecNames } from './spec-names.ts';
 
 export interface CloudFound {
   readonly found: readonly FoundObject[];
   readonly ids: Ids;
+  /** With numbered students under the names that they already have. */
+  readonly wanted: readonly WantedObject[];
 }
 
 type Spoken = Pick<CloudObject, 'kind' | 'key'>;
 
 export interface ReadCloud {
   readonly session: Session;
-  /** Of these quotas, keys and members are read; undefined: of all. */
-  readonly wanted: readonly Spoken[] | undefined;
   readonly mark: Mark;
   readonly signal?: AbortSignal | undefined;
 }
 
-export async function readCloud({ session, wanted, mark, signal }: ReadCloud): Promise<CloudFound> {
-  const details = (lists: RawLists): Details => (wanted === undefined ? allDetails(lists) : detailsOf(lists, wanted));
-  const raw = await readRaw({ session, signal, tag: mark.tag, detailsOf: details });
-  const found = foundObjects({ raw, mark, adminProject: session.projectId });
-  return { found, ids: new Ids(found, new Map(raw.roles.map(({ id, name }) => [name, id]))) };
+/** `given`: the rights of the last run. */
+export async function readCloud(
+  read: ReadCloud,
+  inSpec: readonly WantedObject[],
+  given: readonly Spoken[],
+): Promise<CloudFound> {
+  const { session, mark, signal } = read;
+  const naming = { mark, adminProject: session.projectId };
+  const listed = await readLists(listIn(read));
+  const named = withSpecNames(listed, { ...naming, wanted: inSpec });
+  const projects = named.projects.filter((project) => notesInTags(mark, project) !== undefined);
+  const wanted = withExistingNumbers(inSpec, [...namesOf({ ...named, projects }).project.values()]);
+  const lists = wanted === inSpec ? named : withSpecNames(listed, { ...naming, wanted });
+  const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: detailsOf(lists, [...wanted, ...given]) });
+  const found = foundObjects({ raw, ...naming });
+  return { found, wanted, ids: new Ids(found, new Map(raw.roles.map(({ id, name }) => [name, id]))) };
+}
+
+/** For an export: every object, under its name in the cloud. */
+export async function readWholeCloud({ session, mark, signal }: ReadCloud): Promise<readonly FoundObject[]> {
+  const lists = await readLists(listIn({ session, signal }));
+  const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: allDetails(lists) });
+  return foundObjects({ raw, mark, adminProject: session.projectId });
 }
 
 function allDetails({ projects, users, groups }: RawLists): Details {

@@ -45,6 +45,8 @@ function page(asked: Asked, { list, items }: { readonly list: string; readonly i
 }
 
 function valuesOf(row: Row, name: string): readonly string[] {
+  if (name === 'visibility') return [String(row[name]), 'all'];
+  if (name === 'os_hidden') return [String(row[name] ?? false)];
   if (name !== 'fixed_ips') return [row[name]].flat().map(String);
   return (row[name] as readonly Given[]).map((each) => `subnet_id=${String(each['subnet_id'])}`);
 }
@@ -341,6 +343,16 @@ const computeRoutes: readonly (readonly [string, Handler])[] = [
     for (const { path, value } of asked.body as unknown as readonly { readonly path: string; readonly value: unknown }[]) row[path.slice(1)] = value;
     return { status: 200, body: row };
   })],
+  ['GET /image/v2/info/import', () => ({ status: 200, body: { 'import-methods': { value: ['glance-direct'] } } })],
+  [`PUT /image/v2/images/${ID}/stage`, (asked, id = '') => {
+    one(asked, 'images', id)['status'] = 'uploading';
+    return { status: 204 };
+  }],
+  [`POST /image/v2/images/${ID}/import`, (asked, id = '') => {
+    if (one(asked, 'images', id)['status'] !== 'uploading') throw new Refusal(409, 'Image needs to be staged');
+    Object.assign(one(asked, 'images', id), { status: 'active', disk_format: 'raw' });
+    return { status: 202 };
+  }],
   ['GET /image/v2/images', (asked) => page(asked, { list: 'images', items: rows(asked, 'images') })],
 ]; // prettier-ignore
 

@@ -74,6 +74,16 @@ describe('cloud: of a spec', () => {
     else expect(found).toEqual([expect.stringMatching(says)]);
   });
 
+  it.each([
+    ['courses: { c: { students: 2, until: 2027-07-31, role: admin } }', ['warning']],
+    ['projects: { p: { users: { anna: [member, admin] }, groups: { staff: admin } } }', ['warning', 'warning']],
+    ['projects: { admin: { users: { anna: admin } }, p: { users: { admin: admin, ben: manager } } }', []],
+  ])('warns that the role admin applies to the whole cloud: %s', async (text, severities) => {
+    writeFileSync(join(directory, 'objects.yaml'), text);
+    const { findings } = await loadCloudFile(join(directory, 'objects.yaml'));
+    expect(findings.map(({ severity }) => severity)).toEqual(severities);
+  });
+
   it('refuses routes and addresses that the router cannot have', async () => {
     const cloud = CLOUD.replace('public: { physical: external, external: true }', 'public: { physical: external, external: true, cidr: 203.0.113.0/24 }'); // prettier-ignore
     expect(await told(cloud.replace('via: 192.168.10.254', 'via: 192.168.11.254'))).toEqual([

@@ -51,8 +51,8 @@ export function checkCloud(files: readonly CloudFile[], networks: readonly Netwo
   const all = files.map(({ spec }): CloudSpec => spec);
   const physical = networks?.filter(({ zone }) => zone === 'edge').map(({ name }) => name);
   const own = files.flatMap(({ spec, locate }) =>
-    mistakesIn({ spec, all, physical }).map(({ path, message, remediation, severity = 'critical' }) =>
-      finding({ at: locate(path), message, remediation, severity }),
+    mistakesIn({ spec, all, physical }).map(({ path, message, remediation, impact, severity = 'critical' }) =>
+      finding({ at: locate(path), message, remediation, severity, ...(impact === undefined ? {} : { impact }) }),
     ),
   );
   const objects = everyObject({ files, networks: networks ?? [], today: ALWAYS });
@@ -80,6 +80,7 @@ function finding(about: {
   readonly at: Position;
   readonly message: string;
   readonly remediation: string;
+  readonly impact?: string;
   readonly severity: Finding['severity'];
 }): Finding {
   return {

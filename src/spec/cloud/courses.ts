@@ -10,7 +10,16 @@ export interface Student {
   readonly domain: string | undefined;
   readonly user: string;
   readonly project: string;
+  readonly numbered: boolean;
   readonly content: ProjectSpec;
+}
+
+/** UTC-12 is the last time zone in which a day ends. */
+const LAST_ZONE_MS = 12 * 3_600_000;
+
+/** The earliest date that is still current somewhere, so that no course ends during its last day. */
+export function courseDay(now: number): string {
+  return new Date(now - LAST_ZONE_MS).toISOString().slice(0, 10);
 }
 
 /** `today` as 2027-07-31. Nothing of a course is wanted after its last day. */
@@ -18,7 +27,11 @@ export function studentsOf(spec: CloudSpec, today: string): readonly Student[] {
   return Object.entries(spec.courses ?? {})
     .filter(([, { until }]) => today <= until)
     .flatMap(([name, course]) =>
-      namesOf(name, course).map((each) => ({ ...each, ...contentOf(name, course, each.user) })),
+      namesOf(name, course).map((each) => ({
+        ...each,
+        numbered: typeof course.students === 'number',
+        ...contentOf(name, course, each.user),
+      })),
     );
 }
 

@@ -28,10 +28,13 @@ function sourceOf({ known, file, url, checksum }: ImageSpec): NonNullable<Wanted
 const WINDOWS = { os_type: 'windows', hw_disk_bus: 'scsi', hw_scsi_model: 'virtio-scsi', hw_cpu_max_sockets: '2' };
 
 function propertiesOf({ guest, firmware, agent, properties }: ImageSpec): Readonly<Record<string, string>> {
+  const x86 = (properties?.['hw_architecture'] ?? 'x86_64') === 'x86_64';
   return {
     ...(guest === 'windows' ? WINDOWS : {}),
     ...(guest === 'linux' ? { os_type: 'linux' } : {}),
     ...(firmware === undefined ? {} : { hw_firmware_type: firmware }),
+    // Secure Boot does not work with the default machine type, pc.
+    ...(firmware === 'uefi' && x86 ? { hw_machine_type: 'q35' } : {}),
     ...(agent === undefined ? {} : { hw_qemu_guest_agent: agent ? 'yes' : 'no' }),
     ...properties,
   };

@@ -28,6 +28,7 @@ export function mistakesIn(input: MistakesInput): readonly Hit[] {
     ...entriesOf(spec.images).flatMap(([name, image]) => imageMistakes(name, image)),
     ...providerMistakes(input),
     ...projects.flatMap(({ path, content }) => projectMistakes(path, content, input)),
+    ...projects.flatMap(({ path, content }) => adminRoles(path, content)),
     ...entriesOf(spec.courses).flatMap(([name, { until }]) => dateMistakes(['courses', name, 'until'], until)),
   ];
 }
@@ -169,6 +170,34 @@ function projectMistakes(
       routerMistakes({ path: [...path, 'routers', name], router, networks }, input),
     ),
   ];
+}
+
+/** The default policies honour `admin` everywhere, whichever project it was granted in. */
+function adminRoles(
+  path: SpecPath,
+  content: Pick<Project, 'users' | 'groups'> & { readonly role?: string | undefined },
+): readonly Hit[] {
+  if (path[0] === 'projects' && path[1] === 'admin') return [];
+  const grants = [
+    { at: ['role'], who: 'every student', roles: content.role ?? [] },
+    ...entriesOf(content.users)
+      .filter(([name]) => name !== 'admin')
+      .map(([name, roles]) => ({ at: ['users', name], who: name, roles })),
+    ...entriesOf(content.groups).map(([name, roles]) => ({
+      at: ['groups', name],
+      who: `every member of ${name}`,
+      roles,
+    })),
+  ];
+  return grants
+    .filter(({ roles }) => [roles].flat().includes('admin'))
+    .map(({ at, who }) => ({
+      path: [...path, ...at],
+      severity: 'warning',
+      message: `The role admin makes ${who} an administrator of the whole cloud, not only of this project.`,
+      impact: 'They can read, change and delete the resources of every project.',
+      remediation: 'Use manager or member. Give cloud administrators their role in the project admin.',
+    }));
 }
 
 function vlanAlone(path: SpecPath): Hit {

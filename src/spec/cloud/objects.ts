@@ -1,7 +1,7 @@
 // `cloud:` of a spec → the objects that are wanted, each with its place in the file: defaults filled in, courses written
 // out, people's words turned into those of the services. Pure.
 import type { Position } from '../../model/error.ts';
-import { keyOf } from '../../model/cloud-objects.ts';
+import { keyOf, mergedObjects } from '../../model/cloud-objects.ts';
 import type { Fields, ObjectKind, Value, WantedObject } from '../../model/cloud-objects.ts';
 import type { Network } from '../../model/cluster.ts';
 import { withoutUndefined } from '../lookup.ts';
@@ -32,13 +32,12 @@ type Unplaced = Omit<WantedObject, 'at'> & { readonly path: SpecPath };
 
 /** Each once: what is said of it in two places counts together. */
 export function wantedObjects(input: ObjectsInput): readonly WantedObject[] {
-  const merged = new Map<string, WantedObject>();
-  for (const object of everyObject(input)) {
-    const id = `${object.kind} ${object.key}`;
-    const first = merged.get(id);
-    merged.set(id, first === undefined ? object : { ...first, fields: { ...object.fields, ...first.fields } });
-  }
-  return [...merged.values()];
+  return mergedObjects(everyObject(input));
+}
+
+/** Where several files give one, the longest applies. */
+export function graceDaysOf(files: readonly CloudFile[]): number {
+  return Math.max(0, ...files.map(({ spec }) => spec.graceDays ?? 0));
 }
 
 /** As they are written, also twice. */
@@ -87,7 +86,8 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
       domain,
       content,
     })),
-    ...students.map(({ path, domain = DEFAULT_DOMAIN, project, content }) => ({
+    ...students.map(({ path, domain = DEFAULT_DOMAIN, project, content, numbered }) => ({
+      numbered,
       path,
       key: keyOf(domain, project),
       domain,
@@ -100,7 +100,7 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
     ...projects.flatMap((project) => instanceObjects(project, around)),
     ...peopleOf(spec, domains),
     ...students.map(({ path, user, domain }) => ({
-      ...wish('user')(keyOf(domains(user), user), path, { enabled: true }),
+      ...wish('user')(keyOf(domains(user), user), path),
       once: { domainSaid: domain !== undefined },
     })),
     ...sharedObjects(spec, around),
@@ -132,6 +132,8 @@ interface Project {
   readonly path: SpecPath;
   readonly key: string;
   readonly domain: string;
+  /** Of a student who has a number instead of a name. */
+  readonly numbered?: boolean;
   readonly content: Omit<ProjectSpec, 'domain'>;
 }
 
@@ -146,7 +148,10 @@ function projectObjects(spec: CloudSpec, project: Project, { domains, edges }: A
       }),
     );
   return [
-    wish('project')(key, path, content.description === undefined ? {} : { description: content.description }),
+    {
+      ...wish('project')(key, path, content.description === undefined ? {} : { description: content.description }),
+      ...(project.numbered === true ? { once: { numbered: true } } : {}),
+    },
     ...role('user', content.users),
     ...role('group', content.groups),
     ...(Object.keys(quota).length === 0 ? [] : [wish('quota')(key, [...path, 'quota'], withoutUndefined(quota))]),
@@ -234,11 +239,11 @@ function subnetOf(network: NetworkSpec, edges: Around['edges']): Pick<NetworkSpe
 }
 
 function peopleOf(spec: CloudSpec, domains: DomainOf): readonly Unplaced[] {
-  const users = Object.entries(spec.users ?? {}).flatMap(([name, { domain, email, enabled = true, keys }]) => {
+  const users = Object.entries(spec.users ?? {}).flatMap(([name, { domain, email, enabled, keys }]) => {
     const key = keyOf(domains(name), name);
     return [
       {
-        ...wish('user')(key, ['users', name], { ...(email === undefined ? {} : { email }), enabled }),
+        ...wish('user')(key, ['users', name], withoutUndefined({ email, enabled })),
         once: { domainSaid: domain !== undefined },
       },
       ...Object.entries(keys ?? {}).map(([label, text]) =>

@@ -1,6 +1,7 @@
 // What the cloud holds for its users: `cloud:` of a spec, and the files that it names. Everything is optional; what is not
 // here is left as it is in the cloud.
 import { z } from 'zod';
+import { MOST_STUDENTS } from '../../model/cloud-objects.ts';
 import { KNOWN_IMAGES } from '../cloud/known-images.ts';
 import { named, objectName, personName } from './cloud-names.ts';
 import { projectNetwork, provider, router, securityGroups } from './cloud-networks.ts';
@@ -76,7 +77,7 @@ const image = z
       .meta({ title: 'a checksum with its kind', examples: ['sha256:9f86d081884c7d65…'] }),
     format: z.enum(['qcow2', 'raw', 'vmdk', 'vhd', 'vhdx', 'vdi', 'iso']).optional().describe('qcow2 unless given.'),
     guest: z.enum(['linux', 'windows']).optional().describe('windows: virtio-scsi, and no more than the two sockets that its clients use.'),
-    firmware: z.enum(['bios', 'uefi']).optional().describe('What it boots with.'),
+    firmware: z.enum(['bios', 'uefi']).optional().describe('What it boots with. uefi also selects the machine type q35.'),
     agent: value.flag.optional().describe('The QEMU guest agent runs in it: snapshots are consistent.'),
     minDisk: z.int().min(0).optional().describe('GB that an instance needs at least.').meta({ title: 'a whole number of GB', examples: [10] }),
     minRam: value.size.optional().describe('Memory that an instance needs at least.'),
@@ -125,7 +126,7 @@ const user = z
   .strictObject({
     domain: objectName.optional().describe('Default unless given.'),
     email: z.string().min(3).max(255).optional().meta({ title: 'an address for mail', examples: ['anna@example.org'] }),
-    enabled: value.flag.optional().describe('false: may not log in.'),
+    enabled: value.flag.optional().describe('Whether the user may log in. Unless given, a new user may, and an existing one is left as it is.'),
     keys: named(z.string().regex(/^(?:ssh-|ecdsa-|sk-)\S+ [A-Za-z0-9+/=]+(?: .*)?$/).meta({ title: 'a public key', examples: ['"ssh-ed25519 AAAA…"'] }), 'public keys by name', '{ laptop: "ssh-ed25519 AAAA…" }'),
   })
   .meta({ title: 'a user', examples: ['{ email: anna@example.org }'] }); // prettier-ignore
@@ -140,21 +141,24 @@ const group = z
 const course = z
   .strictObject({
     students: z
-      .union([z.int().min(1).max(1000), z.array(personName).min(1)])
+      .union([z.int().min(1).max(MOST_STUDENTS), z.array(personName).min(1)])
       .describe('How many, or their names: each gets a user and a project.')
       .meta({ title: 'a number or a list of names', examples: [40] }),
     until: z
       .string()
       .regex(/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])$/)
-      .describe('Its last day. Afterwards `plan` wants its projects and users gone.')
+      .describe('Its last day. Once that day is over in every time zone, `apply` removes its projects and users.')
       .meta({ title: 'a date', examples: ['2027-07-31'] }),
     domain: objectName.optional().describe('Default unless given.'),
-    role: objectName.optional().describe('Of each student in the own project; member unless given.'),
+    role: objectName
+      .optional()
+      .describe('Of each student in the own project; member unless given. admin would apply to the whole cloud.'),
     ...projectFields,
   })
   .meta({ title: 'a course', examples: ['{ students: 40, until: 2027-07-31, quota: { instances: 2 } }'] });
 
 const content = {
+  graceDays: z.int().min(0).max(3650).optional().describe('Projects, users and instances that leave the spec are disabled, and deleted this many days later. 0, as when left out: deleted at once.').meta({ title: 'a whole number of days', examples: [14] }),
   domains: z.array(objectName).optional().describe('Domains beside Default.').meta({ title: 'a list of names', examples: ['[school]'] }),
   flavors: named(flavor, 'flavors by name', '{ m1.small: { vcpus: 1, ram: 2G, disk: 20 } }'),
   images: named(image, 'images by name', '{ debian-13: { known: debian-13 } }'),

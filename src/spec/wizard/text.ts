@@ -16,6 +16,7 @@ export function cloudText(given: Given): string {
     hosts(given),
     ...(countOf(given) < ENOUGH ? [] : [availability('keepalived', 'host')]),
     services(given),
+    CLOUD,
     LAST,
   );
 }
@@ -112,6 +113,10 @@ function services(given: Given): string {
   ceph: { ${DEVICES[given.disks] ?? ''} }
   glance: { store: ceph }${several ? '\n  # lets several servers look after one volume\n  etcd: true' : ''}`;
 }
+
+const CLOUD = `# Projects, users, networks, flavors and images (docs/guide/cloud.md).
+cloud:
+  graceDays: 14                   # a project removed from here is disabled, and deleted 14 days later`;
 
 const LAST = `# Who else may read the passwords of this cloud and its state: age public keys (age-keygen makes one).
 # recipients: [age1...]

@@ -1,0 +1,55 @@
+// The grace period: a project, user or instance that leaves the spec is disabled first and deleted `graceDays` later.
+// Surplus students of a running course are disabled too, and kept until the course ends. Pure.
+import type { FoundObject, ObjectChange, Retained, WantedObject } from '../../model/cloud-objects.ts';
+import { inRunningCourse } from './numbering.ts';
+
+const DAY_MS = 86_400_000;
+
+export interface CloudPlan {
+  readonly changes: readonly ObjectChange[];
+  readonly retained: readonly Retained[];
+}
+
+interface Grace {
+  readonly wanted: readonly WantedObject[];
+  readonly graceDays: number;
+  readonly now: number;
+}
+
+export function withGrace(planned: readonly ObjectChange[], grace: Grace): CloudPlan {
+  const isStudent = inRunningCourse(grace.wanted);
+  const retained: Retained[] = [];
+  const changes = planned.flatMap((change): readonly ObjectChange[] => {
+    if (change.action !== 'delete' || !canBeDisabled(change.found)) return [change];
+    const { found } = change;
+    const since = retiredSince(found);
+    const until = found.kind !== 'instance' && isStudent(found.key) ? 'its course ends' : endOfGrace(since, grace);
+    if (until === undefined) return [change];
+    if (since === undefined) return [{ ...change, action: 'disable', until }];
+    retained.push({ found, until });
+    return [];
+  });
+  return { changes, retained };
+}
+
+/** `2027-08-01T12:00:00Z` */
+export function timestamp(ms: number): string {
+  return `${new Date(ms).toISOString().slice(0, 19)}Z`;
+}
+
+/** An instance that never ran has no data, and a deletion that was interrupted is finished. */
+function canBeDisabled({ kind, fields, notes }: FoundObject): boolean {
+  return ['project', 'user', 'instance'].includes(kind) && fields['started'] !== false && notes?.deleting === undefined;
+}
+
+/** Undefined also when somebody has enabled it again: it may be in use, so its grace period starts over. */
+function retiredSince({ fields, notes }: FoundObject): number | undefined {
+  const since = Date.parse(notes?.retired ?? '');
+  return Number.isNaN(since) || fields['enabled'] !== false ? undefined : since;
+}
+
+/** Undefined: it is over. */
+function endOfGrace(since: number | undefined, { graceDays, now }: Grace): string | undefined {
+  const end = (since ?? now) + graceDays * DAY_MS;
+  return graceDays > 0 && end > now ? timestamp(end) : undefined;
+}

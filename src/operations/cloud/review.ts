@@ -1,0 +1,38 @@
+// From what is wanted and what was found to the plan that is shown and applied: the differences, the grace period,
+// and for each removal what it contains and what blocks it. Only reads from the cloud.
+import { limiter } from '../../lib/limit.ts';
+import { isRemoval } from '../../model/cloud-objects.ts';
+import type { CloudObject, FoundObject, WantedObject } from '../../model/cloud-objects.ts';
+import { withObstacles, withPossibleRenames } from './blocked.ts';
+import { withGrace } from './grace.ts';
+import type { CloudPlan } from './grace.ts';
+import { livesIn } from './inhabitants.ts';
+import type { Making } from './maker.ts';
+import { obstaclesTo } from './obstacles.ts';
+import type { Obstacle } from './obstacles.ts';
+import { planObjects } from './plan.ts';
+
+const AT_ONCE = 6;
+
+interface Review extends Pick<Making, 'session' | 'mark' | 'clock' | 'signal'> {
+  readonly wanted: readonly WantedObject[];
+  readonly found: readonly FoundObject[];
+  readonly given: readonly Pick<CloudObject, 'kind' | 'key'>[];
+  readonly graceDays: number;
+}
+
+export async function reviewedPlan(review: Review): Promise<CloudPlan> {
+  const { wanted, found, given, graceDays, clock } = review;
+  const planned = withPossibleRenames(planObjects(wanted, found), given);
+  const { changes, retained } = withGrace(planned, { wanted, graceDays, now: clock.now() });
+  const limit = limiter(AT_ONCE);
+  const obstacles = new Map<string, readonly Obstacle[]>();
+  const described = changes.map(async (change) => {
+    if (!isRemoval(change)) return change;
+    return limit(async () => {
+      if (change.action === 'delete') obstacles.set(change.found.id, await obstaclesTo(review, change.found));
+      return { ...change, holds: await livesIn(review, change.found) };
+    });
+  });
+  return withObstacles({ changes: await Promise.all(described), retained }, obstacles);
+}

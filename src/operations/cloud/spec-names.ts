@@ -1,0 +1,81 @@
+// Gives each object that hastack created its name in the spec, whatever it has been renamed to in the cloud. Everything
+// after this step compares by name, so a rename changes nothing. Pure.
+import { keyOf, outerKey, ownName } from '../../model/cloud-objects.ts';
+import type { CloudObject, ObjectKind } from '../../model/cloud-objects.ts';
+import { namesOf } from './found.ts';
+import { notesFor, notesInDescription, notesInTags } from './mark.ts';
+import type { Mark } from './mark.ts';
+import type { InDomain, Named, Owned, RawLists } from './raw.ts';
+
+interface Naming {
+  readonly wanted: readonly Pick<CloudObject, 'kind' | 'key'>[];
+  readonly mark: Mark;
+  readonly adminProject: string;
+}
+
+export function withSpecNames(lists: RawLists, naming: Naming): RawLists {
+  const named = <T extends Named>(
+    kind: ObjectKind,
+    items: readonly T[],
+    scopeOf: (item: T) => string = () => '',
+  ): readonly T[] => renamed(items, { ...naming, kind }, scopeOf);
+  const domains = named('domain', lists.domains);
+  const domainKeys = new Map(domains.map(({ id, name }) => [id, keyOf(name)]));
+  const domainOf = ({ domain_id: id }: InDomain): string => domainKeys.get(id) ?? id;
+  const identity = {
+    domains,
+    projects: named('project', lists.projects, domainOf),
+    users: named('user', lists.users, domainOf),
+    groups: named('group', lists.groups, domainOf),
+  };
+  const projectKeys = namesOf(identity).project;
+  const projectOf = ({ project_id: id }: Owned): string => projectKeys.get(id) ?? id;
+  return {
+    ...lists,
+    ...identity,
+    volumeTypes: named('volume type', lists.volumeTypes),
+    images: named('image', lists.images, ({ owner, visibility }) =>
+      owner === naming.adminProject || visibility === 'public' ? '' : String(owner),
+    ),
+    networks: named('network', lists.networks, (item) =>
+      item.project_id === naming.adminProject ? '' : projectOf(item),
+    ),
+    routers: named('router', lists.routers, projectOf),
+    securityGroups: named('security group', lists.securityGroups, projectOf),
+  };
+}
+
+/** `scopeOf`: the key of the domain or project that an item is in. */
+function renamed<T extends Named>(
+  items: readonly T[],
+  { kind, wanted, mark }: Naming & { readonly kind: ObjectKind },
+  scopeOf: (item: T) => string,
+): readonly T[] {
+  const read = kind === 'project' || kind === 'image' ? notesInTags : notesInDescription;
+  const inSpec = new Map(
+    wanted
+      .filter((each) => each.kind === kind)
+      .map(({ key }) => [keyOf(outerKey(key), notesFor(key).name), ownName(key)]),
+  );
+  const claimed = new Set(
+    items.flatMap((item) => {
+      const recorded = read(mark, item)?.name;
+      const slot = keyOf(scopeOf(item), recorded ?? '');
+      return inSpec.has(slot) ? [slot] : [];
+    }),
+  );
+  const nameOf = (item: T): string => {
+    const recorded = read(mark, item)?.name;
+    // Glance allows images without a name.
+    const current = keyOf(scopeOf(item), notesFor(keyOf(item.name ?? '')).name);
+    // An object that took over the name of a renamed one must not be mistaken for it.
+    if (recorded === undefined)
+      return claimed.has(current) && read(mark, item) === undefined ? `${item.name} (${item.id})` : (item.name ?? '');
+    const followed = inSpec.has(current) && !claimed.has(current);
+    return inSpec.get(keyOf(scopeOf(item), recorded)) ?? (followed ? item.name : recorded);
+  };
+  return items.map((item) => {
+    const name = nameOf(item);
+    return name === item.name ? item : { ...item, name, renamedTo: item.name };
+  });
+}
