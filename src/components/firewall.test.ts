@@ -40,6 +40,13 @@ describe('firewall', () => {
     expect(firstDrop).toBeGreaterThan(ssh);
   });
 
+  it('drops what non-members send to its addresses through interfaces that the spec does not name', () => {
+    const rest = ruleset.slice(ruleset.lastIndexOf('iifname'));
+    for (const address of [...Object.values(sampleCluster().hosts[0]?.addresses ?? {}), '10.10.10.10'])
+      expect(rest.split('ip saddr @members4 accept')[1]).toContain(`ip daddr ${address} counter drop`);
+    expect(ruleset.replace(rest, '')).not.toContain('ip saddr @members4 accept');
+  });
+
   it('lets hosts ask the control hosts for the time, and nobody else', () => {
     expect(ruleset).toContain('ip saddr @members4 udp dport 123 accept');
     expect(rulesetOf({}, 'cmp1')).not.toContain('dport 123');

@@ -1,6 +1,7 @@
 // Decision 11: our own nftables table from the components' ports. Ports for members are open to the cluster's
 // hosts, VIPs and operators only; ports for anyone are open on their network. Everything else that arrives on the
-// cluster's networks is dropped, SSH never. Loaded with a rollback that a new SSH connection must confirm.
+// cluster's networks is dropped, and so is what non-members send to its addresses through any other interface; SSH never.
+// Loaded with a rollback that a new SSH connection must confirm.
 // Manual: nft(8).
 import { writeNftTableBody } from '../formats/nft-ruleset.ts';
 import type { NftMatch, NftRule } from '../formats/nft-ruleset.ts';
@@ -84,6 +85,7 @@ function ruleset(ctx: HostContext): string {
             counter: true,
             verdict: 'drop',
           })),
+          ...otherInterfaceRules(ctx),
         ],
       },
     ],
@@ -139,6 +141,22 @@ function fromMembers(match: NftMatch): readonly NftRule[] {
       ? ['@members4', '@members6']
       : ['@members4'];
   return families.map((source) => ({ match: { ...match, source: [source] }, verdict: 'accept' }));
+}
+
+/** Linux answers for an address on every interface, also on a bridge, VPN or uplink that the spec does not name. */
+function otherInterfaceRules({ cluster, host }: HostContext): readonly NftRule[] {
+  const addresses = cluster.networks
+    .filter(({ zone }) => zone === 'underlay')
+    .flatMap(({ name }) => host.addresses[name] ?? []);
+  const vips = cluster.vips.filter(({ hosts }) => hosts.includes(host.name)).map(({ address }) => address);
+  return [
+    ...fromMembers({}),
+    // `ssh.port` may be a port that a gateway forwards to sshd's own.
+    ...(cluster.ssh.port === 22 ? [] : [{ match: { protocol: 'tcp', ports: [22] }, verdict: 'accept' } as const]),
+    ...[...new Set([...addresses, ...vips])]
+      .toSorted()
+      .map((address): NftRule => ({ match: { destination: [address] }, counter: true, verdict: 'drop' })),
+  ];
 }
 
 /** Interfaces of the cluster's own networks; edge networks carry tenants' traffic and are not ours to filter. */
