@@ -1,7 +1,9 @@
-// What a host needs for the components that will run on it, from the options they are configured with. Pure.
-// The fixed parts are estimates with room to spare right after a deployment and rounded up.
+// The least that a host needs to start the components that will run on it, from the options they are configured with. Pure.
+// The fixed parts are estimates with room to spare right after a deployment and rounded up. What they need under load is
+// in components/shared/memory-budget.ts.
 import { serviceHosts } from '../model/cluster.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
+import { bufferPoolMiB } from '../model/host-memory.ts';
 
 /** MiB. Debian itself with ssh, chrony and the journal. */
 const SYSTEM = { memory: 400, disk: 1200 } as const;
@@ -17,7 +19,6 @@ const SERVICES: Readonly<Record<string, { readonly memory: number; readonly disk
   // A monitor, a manager and an OSD; further OSDs and the data come on top.
   ceph: { memory: 700, disk: 1500 },
 };
-const UNITS: Readonly<Record<string, number>> = { '': 1 / 1024 / 1024, K: 1 / 1024, M: 1, G: 1024, T: 1024 * 1024 };
 
 /** MiB. */
 export function spaceNeeds(cluster: Cluster, host: Host): { readonly memoryMiB: number; readonly diskMiB: number } {
@@ -30,20 +31,9 @@ export function spaceNeeds(cluster: Cluster, host: Host): { readonly memoryMiB: 
   return {
     memoryMiB: Math.ceil(
       sum('memory') +
-        (has('galera') ? bufferPool(cluster, host) : 0) +
+        (has('galera') ? bufferPoolMiB(cluster, host.name) : 0) +
         (has('memcached') ? options('memcached', 'memory', 512) : 0),
     ),
     diskMiB: Math.ceil(sum('disk') + (has('galera') ? options('galera', 'gcache', 1024) : 0)),
   };
-}
-
-const BUFFER_POOL_MIB = 1024;
-
-function bufferPool(cluster: Cluster, host: Host): number {
-  const { all, hosts } = cluster.overrides;
-  const written =
-    hosts[host.name]?.['my.cnf']?.['mariadbd']?.['innodb_buffer_pool_size'] ??
-    all['my.cnf']?.['mariadbd']?.['innodb_buffer_pool_size'];
-  const match = /^(\d+)([KMGT]?)$/i.exec(String(written ?? ''));
-  return match === null ? BUFFER_POOL_MIB : Number(match[1]) * (UNITS[(match[2] ?? '').toUpperCase()] ?? 1);
 }

@@ -17,6 +17,7 @@ import { rabbitKind } from './rabbitmq.ts';
 import { runKind } from './run.ts';
 import { sysctlKind } from './sysctl.ts';
 import { unitKind } from './unit.ts';
+import { reservedMemoryKind } from './reserved-memory.ts';
 import { virtTypeKind } from './virt-type.ts';
 
 // A kind is only ever given the desired values of its own resources, so that the map may forget their types.
@@ -40,6 +41,7 @@ const KINDS = [
   runKind as AnyKind,
   sysctlKind as AnyKind,
   unitKind as AnyKind,
+  reservedMemoryKind as AnyKind,
   virtTypeKind as AnyKind,
 ];
 

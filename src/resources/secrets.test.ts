@@ -20,6 +20,7 @@ import { resourceKinds } from './registry.ts';
 import { runOnce } from './run.ts';
 import { sysctlValue } from './sysctl.ts';
 import { movingUnit, unit } from './unit.ts';
+import { reservedMemory } from './reserved-memory.ts';
 import { virtType } from './virt-type.ts';
 
 const SECRET = 'the-Secret_42';
@@ -57,6 +58,7 @@ const examples: readonly Resource[] = [
   ovsSettings('chassis', { 'external_ids:ovn-encap-type': 'geneve', 'external_ids:old': null }),
   mirrorDisk({ choice: {}, resource: 'mirror' }),
   mirrorDisk({ choice: ['/dev/disk/by-id/a'], resource: 'mirror' }),
+  reservedMemory({ path: '/etc/nova/reserved.conf', budget: { servicesMiB: 1, perOsdMiB: 1, ratio: 1 } }),
   virtType({ path: '/etc/nova/hastack-virt-type.conf' }),
   pacemakerConfiguration({ properties: { 'stonith-enabled': 'true' }, resources: [], constraints: [] }),
   nftTable({ family: 'inet', name: 'hastack', ruleset: 'chain c { }' }),

@@ -174,6 +174,7 @@ it('every kind is in the registry under its own name', () => {
     'pacemaker',
     'packages',
     'rabbitmq',
+    'reserved-memory',
     'run',
     'sysctl',
     'unit',

@@ -1,5 +1,6 @@
 // Instances, and the hosts they run on.
 import { z } from 'zod';
+import { HOST_MODEL } from '../../model/guest-cpu.ts';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
 import { FEW_PROCESSORS, LITTLE_MEMORY, WORKERS, workers } from './shared.ts';
@@ -47,7 +48,18 @@ export default service({
   atVip: true,
   options: {
     workers,
-    virtType: z.enum(['kvm', 'qemu']).optional().describe('qemu: without hardware virtualisation, slow.'),
+    virtType: z
+      .enum(['kvm', 'qemu'])
+      .optional()
+      .describe('kvm unless given. qemu: slow emulation, for hosts without hardware virtualisation.'),
+    cpuModel: z
+      .string()
+      .regex(/^(?!(?:host-passthrough|custom|none)$)[A-Za-z0-9][\w.-]{0,63}$/)
+      .optional()
+      .describe(
+        'CPU model of instances; host-model unless given. Live migration between CPU generations needs a common one, which `check --hosts` suggests.',
+      )
+      .meta({ title: 'a CPU model of libvirt, or host-model', examples: ['Cascadelake-Server-noTSX'] }),
     aggregates: z
       .record(z.string().min(1).max(255), aggregate)
       .optional()
@@ -60,14 +72,14 @@ export default service({
       for: 'vdi',
       in: ['nova.conf', 'DEFAULT'],
       set: { cpu_allocation_ratio: 4 },
-      why: 'people feel it when a desktop waits for a processor; the default of 16 is for servers that idle',
+      why: "pins Nova's initial ratio, which could otherwise be raised through Placement: users notice a desktop that waits for a CPU",
       source: MANUAL,
     },
     {
       for: 'vdi',
       in: ['nova.conf', 'DEFAULT'],
       set: { ram_allocation_ratio: 1 },
-      why: 'Windows guests use all memory that they have: a host that swaps is slow for all of its users',
+      why: "pins Nova's initial ratio, which could otherwise be raised through Placement: Windows guests use all of their memory",
       source: MANUAL,
     },
     {
@@ -98,6 +110,7 @@ export default service({
       why: 'many hosts are alike: instances spread over all of the best instead of the first one',
       source: MANUAL,
     },
+    { for: 'twin', set: { virtType: 'qemu', cpuModel: HOST_MODEL }, why: 'twins have no KVM: instances are emulated' },
     {
       for: 'twin',
       in: ['haproxy.cfg', 'defaults'],

@@ -1,0 +1,64 @@
+// The memory that the services of a host need under load. The figures are planning estimates with headroom, except where an
+// option sets them (buffer pool, memcached, osd_memory_target). docs/guide/sizing.md explains them.
+// Source for Ceph: https://docs.ceph.com/en/reef/start/hardware-recommendations/#ram
+import { serviceHosts } from '../../model/cluster.ts';
+import type { Cluster, Host } from '../../model/cluster.ts';
+import { bufferPoolMiB } from '../../model/host-memory.ts';
+import type { MemoryBudget } from '../../model/host-memory.ts';
+import { computeOption, hostOption, optionMiB } from '../../model/host-option.ts';
+import { monitorHosts } from '../ceph/layout.ts';
+import { workersOf } from '../oslo/accounts.ts';
+
+/** MiB. Debian, and small daemons such as keepalived, chrony and the exporters. */
+const SYSTEM = 1024;
+/** Open vSwitch and its agents; on compute hosts also nova-compute and libvirt. */
+const ROLES: Readonly<Record<string, number>> = { compute: 768, network: 256 };
+const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWorker?: number }>> = {
+  galera: { fixed: 512 },
+  mariadb: { fixed: 512 },
+  rabbitmq: { fixed: 768 },
+  haproxy: { fixed: 128 },
+  etcd: { fixed: 128 },
+  pacemaker: { fixed: 256 },
+  monitoring: { fixed: 1024 },
+  keystone: { fixed: 512 },
+  placement: { fixed: 0, perWorker: 96 },
+  glance: { fixed: 128, perWorker: 128 },
+  nova: { fixed: 384, perWorker: 768 },
+  neutron: { fixed: 768, perWorker: 512 },
+  cinder: { fixed: 512, perWorker: 160 },
+  heat: { fixed: 128, perWorker: 320 },
+  horizon: { fixed: 0, perWorker: 192 },
+};
+const CEPH_MONITOR_AND_MANAGER = 2048;
+const OSD_TARGET = 4096;
+/** osd_memory_target is no hard limit: an OSD exceeds it during recovery. */
+const OSD_HEADROOM = 1.25;
+
+export function memoryBudget(cluster: Cluster, { name, roles }: Host): MemoryBudget {
+  const parts = [
+    SYSTEM,
+    ...roles.map((role) => ROLES[role] ?? 0),
+    ...Object.keys(cluster.services)
+      .filter((service) => serviceHosts(cluster, service).includes(name))
+      .map((service) => serviceMiB(cluster, name, service)),
+    monitorHosts(cluster).includes(name) ? CEPH_MONITOR_AND_MANAGER : 0,
+  ];
+  const target = (section: string): number | undefined =>
+    optionMiB(hostOption(cluster, name, ['ceph.conf', section, 'osd_memory_target']));
+  const nova = (option: string): number => Number(computeOption(cluster, name, ['DEFAULT', option]));
+  const overrideMiB = nova('reserved_host_memory_mb');
+  return {
+    servicesMiB: Math.ceil(parts.reduce((sum, each) => sum + each)),
+    perOsdMiB: Math.ceil((target('osd') ?? target('global') ?? OSD_TARGET) * OSD_HEADROOM),
+    ratio: nova('ram_allocation_ratio') || nova('initial_ram_allocation_ratio') || 1,
+    ...(Number.isInteger(overrideMiB) && { overrideMiB }),
+  };
+}
+
+function serviceMiB(cluster: Cluster, host: string, service: string): number {
+  if (service === 'memcached') return Number(cluster.services[service]?.['memory'] ?? 512);
+  const { fixed = 0, perWorker = 0 } = SERVICES[service] ?? {};
+  const cache = service === 'galera' || service === 'mariadb' ? bufferPoolMiB(cluster, host) : 0;
+  return fixed + perWorker * workersOf(cluster, service) + cache;
+}
