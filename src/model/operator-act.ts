@@ -7,8 +7,8 @@ export type InstanceAct = (typeof INSTANCE_ACTS)[number];
 /** `drain`: its instances move away and none are put there; `use`: it takes instances again. */
 const HOST_ACTS = ['drain', 'use'] as const;
 
-/** `screen`: somebody was given the way to the screen and keyboard of an instance. */
-export const OPERATOR_ACTS = [...INSTANCE_ACTS, 'screen', ...HOST_ACTS] as const;
+/** `screen`: somebody was given the way to the screen and keyboard of an instance. `invite`: a log-in link was made. */
+export const OPERATOR_ACTS = [...INSTANCE_ACTS, 'screen', ...HOST_ACTS, 'invite'] as const;
 export type OperatorAct = (typeof OPERATOR_ACTS)[number];
 
 /** What is done with hosts one after the other. `leave`: out of use, until it is given back with `return`. */

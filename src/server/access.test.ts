@@ -3,14 +3,35 @@ import { expect, it } from 'vitest';
 import { fakeClock } from '../lib/fake-clock.ts';
 import { systemRandom } from '../lib/system-random.ts';
 import { Access } from './access.ts';
+import type { Entry, PasswordTrouble, Visitor } from './access.ts';
 
 const HOUR_MS = 3_600_000;
+
+function visitorOf(access: Access, entry: Entry | PasswordTrouble): Visitor {
+  const visitor = typeof entry === 'string' ? undefined : access.visitor(entry.session);
+  if (visitor === undefined) throw new Error('not logged in');
+  return visitor;
+}
+
+it('gives invited log-ins the name and the end of the one that began the chain', async () => {
+  const clock = fakeClock();
+  const access = new Access(clock, systemRandom);
+  const linkOf = (entry: Entry | PasswordTrouble): string => access.inviteAs(visitorOf(access, entry), 'act', HOUR_MS);
+  const ada = await access.enterAs('here', async () => ({ role: 'act', name: 'ada' }));
+  await clock.advance(11.9 * HOUR_MS);
+  const third = access.enter(linkOf(access.enter(linkOf(ada), 'here')), 'here');
+  const unused = linkOf(third);
+  expect(visitorOf(access, third).name).toBe('ada+invited');
+  await clock.advance(0.2 * HOUR_MS);
+  expect(() => visitorOf(access, third)).toThrow('not logged in');
+  expect(access.enter(unused, 'here')).toBe('unknown');
+});
 
 it('ends a log-in after twelve hours, and a link for somebody else when its time is over', async () => {
   const clock = fakeClock();
   const access = new Access(clock, systemRandom);
   const entry = access.enter(access.invite('look'), 'here');
-  const late = access.invite('act', 1000);
+  const late = access.inviteAs(visitorOf(access, entry), 'act', 1000);
   if (typeof entry === 'string') throw new Error(entry);
   expect(access.visitor(entry.session)).toMatchObject({ role: 'look' });
   await clock.advance(11.9 * HOUR_MS);
@@ -20,7 +41,7 @@ it('ends a log-in after twelve hours, and a link for somebody else when its time
   expect(access.visitor(entry.session)).toBeUndefined();
 });
 
-it('lets nobody in from where ten wrong links came, for the rest of the minute', async () => {
+it('limits wrong attempts for the rest of the minute, and accepts a valid link all the same', async () => {
   const clock = fakeClock();
   const access = new Access(clock, systemRandom);
   const link = access.invite('act');
@@ -30,10 +51,11 @@ it('lets nobody in from where ten wrong links came, for the rest of the minute',
     'too-many',
     'too-many',
   ]);
-  expect(access.enter(link, 'there')).toBe('too-many');
-  expect(access.enter(access.invite('look'), 'elsewhere')).toMatchObject({ role: 'look' });
-  await clock.advance(60_000);
+  for (let index = 0; index < 100; index += 1) access.enter('guess', `address ${index}`);
+  expect(access.enter('guess', 'elsewhere')).toBe('too-many');
   expect(access.enter(link, 'there')).toMatchObject({ role: 'act' });
+  await clock.advance(60_000);
+  expect(access.enter('guess', 'there')).toBe('unknown');
 });
 
 it('has Keystone asked ten times a minute for one who guesses, also when he asks all at once', async () => {

@@ -1,7 +1,7 @@
 // Who may look at the console, and who may act. A link lets one browser in, once; from then on that browser has a session.
 // Links and sessions are 256 random bits; only their hashes are kept, in memory: when the console ends, all end.
 // Where the console was told so, a name and password that Keystone knows let in too.
-// Whoever guesses is refused for a while, whatever he says then.
+// Password attempts are rate-limited. A valid link always works: it cannot be guessed.
 import { sha256Hex } from '../lib/hash.ts';
 import type { Clock, RandomBytes } from '../model/clock.ts';
 
@@ -17,10 +17,22 @@ export interface Visitor {
 const HOUR_MS = 3_600_000;
 /** A day of work, and not the next one. */
 const SESSION_MS = 12 * HOUR_MS;
-/** Wrong links and passwords from one address, and from all, before nobody is let in for the rest of the minute. */
+/** Wrong links and passwords from one address, and from all, before no password is checked for the rest of the minute. */
 const WRONG = { from: 10, all: 100, forMs: 60_000 };
 
-export type Entry = { readonly session: string; readonly role: AccessRole } | 'unknown' | 'too-many';
+/** The log-in that made a link: whoever uses the link gets its name and its end. */
+interface Inviter {
+  readonly name: string;
+  readonly until: number;
+}
+
+const INVITED = '+invited';
+
+/** `name`: absent after a link that the console printed itself. */
+export type Entry =
+  | { readonly session: string; readonly role: AccessRole; readonly name?: string }
+  | 'unknown'
+  | 'too-many';
 
 export interface Password {
   readonly user: string;
@@ -34,7 +46,7 @@ export type PasswordTrouble = 'wrong' | 'silent';
 export class Access {
   readonly #clock: Clock;
   readonly #random: RandomBytes;
-  readonly #links = new Map<string, { readonly role: AccessRole; readonly until: number }>();
+  readonly #links = new Map<string, { readonly role: AccessRole; readonly until: number; readonly by?: Inviter }>();
   readonly #sessions = new Map<string, { readonly visitor: Visitor; readonly until: number }>();
   #wrong = { since: 0, all: 0, from: new Map<string, number>() };
 
@@ -44,22 +56,31 @@ export class Access {
   }
 
   /** The secret of a new link. */
-  invite(role: AccessRole, forMs = Number.POSITIVE_INFINITY): string {
+  invite(role: AccessRole): string {
     const link = this.#secret();
-    this.#links.set(sha256Hex(link), { role, until: this.#clock.monotonic() + forMs });
+    this.#links.set(sha256Hex(link), { role, until: Number.POSITIVE_INFINITY });
+    return link;
+  }
+
+  /** A link that cannot extend the log-in of its maker, nor hide who that is. */
+  inviteAs(maker: Visitor, role: AccessRole, forMs: number): string {
+    const now = this.#clock.monotonic();
+    const until = [...this.#sessions.values()].find(({ visitor }) => visitor === maker)?.until ?? now;
+    const name = maker.name.endsWith(INVITED) ? maker.name : `${maker.name}${INVITED}`;
+    const link = this.#secret();
+    for (const [old, each] of this.#links) if (each.until <= now) this.#links.delete(old);
+    this.#links.set(sha256Hex(link), { role, until: Math.min(until, now + forMs), by: { name, until } });
     return link;
   }
 
   /** Uses a link up. */
   enter(link: string, from: string): Entry {
-    const wasRight = this.#attempt(from);
-    if (wasRight === undefined) return 'too-many';
     const key = sha256Hex(link);
     const found = this.#links.get(key);
-    if (found === undefined || found.until <= this.#clock.monotonic()) return 'unknown';
-    wasRight();
+    if (found === undefined || found.until <= this.#clock.monotonic())
+      return this.#attempt(from) === undefined ? 'too-many' : 'unknown';
     this.#links.delete(key);
-    return this.#open(found.role);
+    return this.#open(found.role, found.by?.name, found.by?.until);
   }
 
   /** `check` is not asked for who has guessed too often. */
@@ -94,13 +115,13 @@ export class Access {
     return () => count(-1);
   }
 
-  #open(role: AccessRole, name?: string): Entry {
+  #open(role: AccessRole, name?: string, end?: number): Entry {
     const now = this.#clock.monotonic();
     const session = this.#secret();
     const hash = sha256Hex(session);
     for (const [old, { until }] of this.#sessions) if (until <= now) this.#sessions.delete(old);
-    this.#sessions.set(hash, { visitor: { role, name: name ?? hash.slice(0, 8) }, until: now + SESSION_MS });
-    return { session, role };
+    this.#sessions.set(hash, { visitor: { role, name: name ?? hash.slice(0, 8) }, until: end ?? now + SESSION_MS });
+    return { session, role, ...(name !== undefined && { name }) };
   }
 
   #secret(): string {

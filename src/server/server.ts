@@ -148,7 +148,7 @@ class Answering {
     else if (given === undefined || checkPassword === undefined) return this.#logInPage(200);
     else entry = await access.enterAs(from, async () => checkPassword(given));
     if (typeof entry === 'string') return this.#logInPage(TURNED_AWAY[entry], entry);
-    on.entered(entry.role, from, token === null ? access.visitor(entry.session)?.name : undefined);
+    on.entered(entry.role, from, entry.name);
     const secure = this.#options.tls === undefined ? '' : '; Secure';
     const cookie = `${this.#cookieName()}=${entry.session}; Path=/; HttpOnly; SameSite=Strict${secure}`;
     return this.#send(200, { type: HTML, text: enteredPage(), headers: { 'set-cookie': cookie } });

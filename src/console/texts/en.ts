@@ -321,6 +321,7 @@ export const EN = {
       restart: (instance: string) => `${instance} was restarted`,
       move: (instance: string) => `${instance} was moved to another server`,
       snapshot: (instance: string) => `A snapshot of ${instance} was begun`,
+      invite: (role: string) => `A log-in link with the role ${role} was created`,
       screen: (instance: string) => `The screen of ${instance} was opened`,
       drain: (host: string) => `${host} was drained`,
       use: (host: string) => `${host} takes instances again`,

@@ -301,6 +301,7 @@ export const KO: Texts = {
       restart: (instance) => `${instance} 재시작`,
       move: (instance) => `${instance}을(를) 다른 서버로 이동`,
       snapshot: (instance) => `${instance} 스냅샷 시작`,
+      invite: (role) => `${role} 역할의 로그인 링크 생성`,
       screen: (instance) => `${instance} 화면 열기`,
       drain: (host) => `${host} 비우기`,
       use: (host) => `${host} 다시 사용`,

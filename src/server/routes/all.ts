@@ -29,15 +29,18 @@ export function routesOf(behind: Behind): readonly Route[] {
 /** A link for somebody else is opened soon, or forgotten. */
 const INVITED_MS = 15 * 60_000;
 
-function linkRoute({ access }: Behind): Route {
+function linkRoute({ access, log, now }: Behind): Route {
   return route({
     method: 'POST',
     path: '/api/v1/links',
     role: 'act',
-    summary: 'A log-in link for another browser: works once, within 15 minutes',
+    summary: 'A log-in link for another browser: works once, within 15 minutes; that log-in expires when this one does',
     input: z.strictObject({ role: z.enum(ACCESS_ROLES) }),
     answer: z.object({ path: z.string() }),
-    handle: ({ role }) => ({ path: `/log-in?token=${access.invite(role, INVITED_MS)}` }),
+    handle({ role }, visitor) {
+      log.append({ at: now(), change: 'act', by: visitor.name, act: 'invite', on: role });
+      return { path: `/log-in?token=${access.inviteAs(visitor, role, INVITED_MS)}` };
+    },
   });
 }
 
