@@ -5,6 +5,7 @@ import type { BridgePort } from '../facts/way-in.ts';
 import type { CephAnswer } from '../model/ceph.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import type { Severity } from '../model/finding.ts';
+import type { MemoryBudget } from '../model/host-memory.ts';
 import type { PowerRight } from '../net/board.ts';
 import type { Reading } from '../model/resource.ts';
 import type { CephOsdState } from '../resources/ceph-osd.ts';
@@ -26,7 +27,9 @@ export interface HostNeeds {
   readonly units: readonly string[];
   /** Interfaces that become ports of bridges. */
   readonly bridgePorts: readonly BridgePort[];
+  /** To start at all; `budget` is what they need under load. */
   readonly memoryMiB: number;
+  readonly budget: MemoryBudget;
   readonly diskMiB: number;
 }
 

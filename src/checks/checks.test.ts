@@ -54,6 +54,7 @@ function factsOf(cluster: Cluster, name: string, changes: Changes = {}): HostFac
       controllers: 0,
       ...changes.hardware,
     }),
+    hypervisor: known({ cpu: { vendor: 'GenuineIntel', flags: [] }, virtType: undefined, guestsMiB: 0 }),
     disk: known({ path: '/var/lib', mountPoint: '/', freeMiB: 100_000, freeInodes: 90, ...changes.disk }),
     interfaces: known(lists(links, changes.interfaces)),
     listeners: known(lists([], changes.listeners)),
@@ -105,6 +106,7 @@ function run({ cluster = sampleCluster(), ctl2, others, unread, bmc }: Given): r
           { interface: 'bond0', bridge: 'br-tunnel', network: 'data' },
         ],
         memoryMiB: 4000,
+        budget: { servicesMiB: 1000, perOsdMiB: 0, ratio: 1 },
         diskMiB: 3000,
       },
     ]),
@@ -357,11 +359,11 @@ describe('checks of hosts', () => {
     );
     const bare = { system: { virtualisation: false, kvm: false } };
     expect(run({ ctl2: bare })).toEqual([]);
-    expect(run({ ctl2: bare, cluster: sampleCluster({ hosts: compute }) })[0]).toMatch(
+    expect(run({ ctl2: bare, cluster: sampleCluster({ hosts: compute }) }).at(-1)).toMatch(
       /^host.virtualisation critical: ctl2 has a processor without/,
     );
     const twinProfile = [{ option: 'dns', real: '', twin: '', reason: '' }];
-    expect(run({ ctl2: bare, cluster: sampleCluster({ hosts: compute, twinProfile }) })[0]).toContain(
+    expect(run({ ctl2: bare, cluster: sampleCluster({ hosts: compute, twinProfile }) }).at(-1)).toContain(
       'virtualisation undecided',
     );
   });

@@ -23,7 +23,8 @@ function said(check: HostCheck, machines: readonly (Machine | 'unread')[], chang
         : { known: true, state: { memoryMiB: machine.gib * 1024, watchdog: machine.watchdog === true } };
     return [hosts[index]?.name ?? '', { system } as unknown as HostFacts] as const;
   });
-  const needs = { ports: [], units: [], bridgePorts: [], memoryMiB: 4096, diskMiB: 0 };
+  const budget = { servicesMiB: 2048, perOsdMiB: 0, ratio: 1, overrideMiB: 4096 };
+  const needs = { budget, ports: [], units: [], bridgePorts: [], memoryMiB: 1024, diskMiB: 0 };
   const input: CheckInput = {
     cluster: sampleCluster({ services: { ...services, 'instance-ha': {} }, hosts }),
     facts: new Map(facts),

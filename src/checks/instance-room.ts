@@ -1,14 +1,15 @@
 // Whether the instances of the largest compute host fit on the others, by the memory that hosts really have. What runs there now
 // and whether it would fit is told by `status`.
 import { hostsWithRole } from '../model/cluster.ts';
-import { factOf, hostCheck } from './check.ts';
+import { hostCheck } from './check.ts';
 import type { CheckInput, Outcome } from './check.ts';
+import { memoryPlan } from './host-memory.ts';
 
 export default hostCheck({
   id: 'host.instance-room',
   severity: 'warning',
   impact: 'When it dies, some of its instances stay off until it is back.',
-  source: 'Nova gives instances no more memory than there is (ram_allocation_ratio 1.0)',
+  source: 'Placement: (total - reserved_host_memory_mb) * ram_allocation_ratio',
   check: (input): readonly Outcome[] => {
     if (!('instance-ha' in input.cluster.services)) return [];
     const hosts = roomOfHosts(input);
@@ -42,11 +43,10 @@ export default hostCheck({
 
 /** Memory that is left for instances beside the services, in MiB. */
 function roomOfHosts(input: CheckInput): readonly { readonly name: string; readonly room: number | undefined }[] {
-  return hostsWithRole(input.cluster, 'compute').map(({ name }) => {
-    const memory = factOf(input, name, 'system')?.memoryMiB;
-    const taken = input.needs.get(name)?.memoryMiB ?? 0;
-    return { name, room: memory === undefined ? undefined : Math.max(0, memory - taken) };
-  });
+  return hostsWithRole(input.cluster, 'compute').map((host) => ({
+    name: host.name,
+    room: memoryPlan(input, host)?.capacityMiB,
+  }));
 }
 
 function gib(mebibytes: number): number {

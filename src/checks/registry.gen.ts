@@ -2,9 +2,11 @@
 import bmcLogIn from './bmc-log-in.ts';
 import cephDisks from './ceph-disks.ts';
 import clockOffset from './clock-offset.ts';
+import cpuModel from './cpu-model.ts';
 import debianVersion from './debian-version.ts';
 import diskArrays from './disk-arrays.ts';
 import diskSpace from './disk-space.ts';
+import emulation from './emulation.ts';
 import existingCeph from './existing-ceph.ts';
 import fencing from './fencing.ts';
 import instanceRoom from './instance-room.ts';
@@ -19,6 +21,7 @@ import packageSource from './package-source.ts';
 import portTaken from './port-taken.ts';
 import powerSaving from './power-saving.ts';
 import reachable from './reachable.ts';
+import reservedMemory from './reserved-memory.ts';
 import routerId from './router-id.ts';
 import vipInUse from './vip-in-use.ts';
 import virtualisation from './virtualisation.ts';
@@ -29,9 +32,11 @@ export const CHECKS = [
   bmcLogIn,
   cephDisks,
   clockOffset,
+  cpuModel,
   debianVersion,
   diskArrays,
   diskSpace,
+  emulation,
   existingCeph,
   fencing,
   instanceRoom,
@@ -46,6 +51,7 @@ export const CHECKS = [
   portTaken,
   powerSaving,
   reachable,
+  reservedMemory,
   routerId,
   vipInUse,
   virtualisation,
@@ -57,9 +63,11 @@ export type CheckId =
   | 'bmc-log-in'
   | 'ceph-disks'
   | 'clock-offset'
+  | 'cpu-model'
   | 'debian-version'
   | 'disk-arrays'
   | 'disk-space'
+  | 'emulation'
   | 'existing-ceph'
   | 'fencing'
   | 'instance-room'
@@ -74,6 +82,7 @@ export type CheckId =
   | 'port-taken'
   | 'power-saving'
   | 'reachable'
+  | 'reserved-memory'
   | 'router-id'
   | 'vip-in-use'
   | 'virtualisation'

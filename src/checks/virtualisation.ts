@@ -1,4 +1,5 @@
 // Compute hosts can run virtual machines with the processor's help. Containers only show what their machine has.
+import { askedVirtType } from '../model/guest-cpu.ts';
 import { hostCheck, onEachHost } from './check.ts';
 import type { Outcome } from './check.ts';
 
@@ -20,12 +21,14 @@ export default hostCheck({
       }
       if (!host.roles.includes('compute') || (virtualisation && kvm)) return [];
       if (twins) return [{ missing: `a machine behind ${host.name} that shows its processor` }];
+      if (askedVirtType(input.cluster, host.name) === 'qemu') return [];
       const what = virtualisation ? 'has no /dev/kvm' : 'has a processor without VT-x or AMD-V, or it is off';
       return [
         {
           ...place,
           message: `${host.name} ${what}.`,
-          remediation: 'Switch virtualisation on in its firmware set-up and load the kvm module.',
+          remediation:
+            'Switch virtualisation on in its firmware set-up and load the kvm module, or accept slow emulation with services: { nova: { virtType: qemu } }.',
         },
       ];
     }),

@@ -5,6 +5,7 @@ import type { ClockFacts } from './clock.ts';
 import { disk } from './disk.ts';
 import type { Gatherer } from './gatherer.ts';
 import { hardware } from './hardware.ts';
+import { hypervisor } from './hypervisor.ts';
 import { interfaces } from './interfaces.ts';
 import { listeners } from './listeners.ts';
 import { packageSource } from './package-source.ts';
@@ -18,6 +19,7 @@ import { wayIn } from './way-in.ts';
 export const LOCAL = {
   system,
   hardware,
+  hypervisor,
   disk,
   interfaces,
   listeners,

@@ -18,3 +18,9 @@ export function askedCpuModel(cluster: Cluster, host: string): string | undefine
   const mode = computeOption(cluster, host, ['libvirt', 'cpu_mode']) ?? 'custom';
   return typeof model === 'string' && model !== HOST_MODEL && mode === 'custom' ? model : undefined;
 }
+
+/** Instances there get the host's own CPU, so Nova migrates them only to one that is at least as new. */
+export function usesHostCpu(cluster: Cluster, host: string): boolean {
+  if (askedVirtType(cluster, host) === 'qemu' || askedCpuModel(cluster, host) !== undefined) return false;
+  return computeOption(cluster, host, ['libvirt', 'cpu_mode']) !== 'custom';
+}

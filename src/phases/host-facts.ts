@@ -49,6 +49,7 @@ async function gatherLocal(
   return {
     system: of(LOCAL.system),
     hardware: of(LOCAL.hardware),
+    hypervisor: of(LOCAL.hypervisor),
     disk: of(LOCAL.disk),
     interfaces: of(LOCAL.interfaces),
     listeners: of(LOCAL.listeners),

@@ -1,6 +1,7 @@
 // What the components that will run on each host need of it: ports, units, interfaces, memory, disk. Pure.
 import type { HostNeeds, WantedPort } from '../checks/check.ts';
 import { spaceNeeds } from '../checks/needs.ts';
+import { memoryBudget } from '../components/shared/memory-budget.ts';
 import { bridgePorts, SWITCH_UNIT } from '../components/shared/open-vswitch.ts';
 import { balancedVips } from '../components/shared/vips.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
@@ -16,6 +17,7 @@ export function hostNeeds(cluster: Cluster, deployed: readonly Deployed[]): Read
         ports: portsOn(cluster, host, deployed),
         units: unitsOn(host, deployed),
         bridgePorts: unitsOn(host, deployed).includes(SWITCH_UNIT) ? bridgePorts(cluster, host) : [],
+        budget: memoryBudget(cluster, host),
         ...spaceNeeds(cluster, host),
       },
     ]),

@@ -4,6 +4,7 @@ import alertsUnheard from './alerts-unheard.ts';
 import bmcSystem from './bmc-system.ts';
 import cephStorage from './ceph-storage.ts';
 import certificateWithoutKey from './certificate-without-key.ts';
+import cpuModelOverridden from './cpu-model-overridden.ts';
 import databaseElsewhere from './database-elsewhere.ts';
 import domainSpelling from './domain-spelling.ts';
 import duplicateAddress from './duplicate-address.ts';
@@ -59,6 +60,7 @@ export const SPEC_RULES = [
   bmcSystem,
   cephStorage,
   certificateWithoutKey,
+  cpuModelOverridden,
   databaseElsewhere,
   domainSpelling,
   duplicateAddress,
@@ -115,6 +117,7 @@ export type SpecRuleFile =
   | 'bmc-system'
   | 'ceph-storage'
   | 'certificate-without-key'
+  | 'cpu-model-overridden'
   | 'database-elsewhere'
   | 'domain-spelling'
   | 'duplicate-address'
