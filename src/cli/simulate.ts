@@ -1,7 +1,7 @@
 // hastack simulate: what every failure costs, before anything is installed. Reads the spec and nothing else.
 // Exit 1 when a promise of the spec is broken.
 import type { SimulationReport } from '../model/simulation.ts';
-import { HastackError } from '../model/error.ts';
+import { HastackError, formatPosition } from '../model/error.ts';
 import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
 import { specArgument } from './spec-argument.ts';
@@ -58,12 +58,18 @@ function parseFailures(text: string): 1 | 2 {
 
 async function runSimulate(call: Call<SimulateFlags>, spec: string): Promise<number> {
   const { flags, world, color } = call;
-  const [{ loadSpec }, { requirePlanned }, { simulateCluster }] = await Promise.all([
+  const [{ loadSpec }, { requirePlanned }, { simulateCluster }, { printable }] = await Promise.all([
     import('../spec/load.ts'),
     import('../spec/check.ts'),
     import('../phases/simulate.ts'),
+    import('../render/style.ts'),
   ]);
-  const planned = requirePlanned(await loadSpec(spec));
+  const loaded = await loadSpec(spec);
+  const planned = requirePlanned(loaded);
+  for (const { severity, at, message } of loaded.findings) {
+    if (severity === 'critical')
+      world.stderr.write(`warning: ${formatPosition(at)}: blocks deployment: ${printable(message)}\n`);
+  }
   const report = simulateCluster(planned, {
     // On the page two things can be failed at once.
     failures: flags.failures ?? (flags.html === undefined ? 1 : 2),

@@ -95,9 +95,29 @@ export function requireCoherent(check: SpecCheck): Cluster {
   return required(check, check.cluster, contradicts);
 }
 
-/** As requireCoherent, with every service the spec asks for. */
+/** Rules about what a deployment needs beyond the layout: disks, stores, BMCs, keys. A prediction does without. */
+const ONLY_FOR_DEPLOYMENT: ReadonlySet<string> = new Set<`spec.${SpecRuleFile}`>([
+  'spec.alerts-unheard',
+  'spec.ceph-storage',
+  'spec.certificate-without-key',
+  'spec.duplicate-bmc',
+  'spec.floating-range',
+  'spec.gateway-outside-network',
+  'spec.host-aggregates',
+  'spec.image-store',
+  'spec.invalid-recipient',
+  'spec.network-agents',
+  'spec.no-fencing',
+  'spec.quorum-device',
+  'spec.router-id-collision',
+  'spec.shared-interface',
+  'spec.unknown-release',
+  'spec.volume-store',
+]);
+
+/** For predictions: the cluster with every service the spec asks for, also one that cannot be deployed as it is written. */
 export function requirePlanned(check: SpecCheck): Cluster {
-  return required(check, check.planned, contradicts);
+  return required(check, check.planned, (rule) => contradicts(rule) && !ONLY_FOR_DEPLOYMENT.has(rule));
 }
 
 /** What the cloud holds says nothing about its hosts. */
