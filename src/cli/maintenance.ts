@@ -148,7 +148,7 @@ async function planText(plan: readonly HostPlan[], work: HostWork): Promise<stri
     const moved =
       instances.length === 0
         ? ''
-        : `${plural(instances.length, 'instance')} ${refusal === null ? 'move away' : 'are shut down'}, then `;
+        : `${plural(instances.length, 'instance')} ${refusal === null ? 'move away' : 'are shut down unless they can be migrated'}, then `;
     const cost = lost.length === 0 ? '' : `\n! while ${host} is off nobody has: ${lost.map(columnName).join(', ')}`;
     return `${host}: ${moved}it ${DOES[work]}${cost}`;
   });

@@ -38,6 +38,8 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>(), whenBack = 
   const clock = fakeClock();
   const boots = new Map<string, number>();
   const did: string[] = [];
+  /** What libvirt answers, each time it is asked. */
+  const guests: string[] = [];
   const said = (stdout: string) => ({ code: 0, stdout, stderr: '' });
   const answer =
     (host: string): FakeHandler =>
@@ -45,6 +47,7 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>(), whenBack = 
       const lock = /echo (taken|renewed|released)/.exec(text)?.[1];
       if (lock !== undefined) return said(lock);
       if (text.startsWith('ls -1 /var/lib/hastack/marks')) return said(out.has(host) ? 'drained-keystone\n' : '');
+      if (text.includes('list --uuid')) return said(guests.shift() ?? '');
       if (text.includes('systemctl stop pacemaker')) did.push(`${host} leaves`);
       if (text.includes('systemctl start pacemaker')) did.push(`${host} returns`);
       if (text.includes('systemctl reboot')) {
@@ -73,7 +76,7 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>(), whenBack = 
     emit: () => undefined,
     transport,
   };
-  return { clock, input, did };
+  return { clock, input, did, guests };
 }
 
 async function tend(
@@ -100,6 +103,18 @@ describe('hosts that are rebooted in turn', () => {
     expect(await tend(world, { work: 'reboot', hosts: ['ctl1', 'ctl2'] })).toMatchObject({ hosts: ['ctl1', 'ctl2'] });
     const order = world.did.filter((each, index) => each !== world.did[index - 1]);
     expect(order).toEqual(['drain', 'reboot ctl1', 'use', 'drain', 'reboot ctl2', 'use']);
+  });
+
+  it.each([
+    ['after the drain', 'reboot', ['guest 7f instance-01']],
+    ['that was started during the update', 'update', ['', 'guest 7f instance-01']],
+    ['before it may be switched off', 'leave', ['', 'guest 7f instance-01']],
+  ] as const)('stay up when libvirt runs a guest %s', async (_when, work, answers) => {
+    const world = wellHosts();
+    world.guests.push(...answers);
+    const { error } = await tend(world, { work, hosts: ['ctl1'] });
+    expect(error?.message).toBe('libvirt still runs guests on ctl1: 7f instance-01');
+    expect(world.did).not.toContain('reboot ctl1');
   });
 
   it('stay when another one is ill', async () => {

@@ -9,6 +9,8 @@ import type { Capability } from '../model/capability.ts';
 import type { Cluster } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import type { HostWork } from '../model/operator-act.ts';
+import { cpuLimit } from '../operations/maintenance/cpu-targets.ts';
+import { obstacleOf } from '../operations/maintenance/instance-states.ts';
 import { lookAtCloud, movesFrom } from '../operations/maintenance/moves.ts';
 import type { CloudDesk } from '../operations/maintenance/moves.ts';
 import { openDesk } from '../phases/cloud-desk.ts';
@@ -40,6 +42,10 @@ export interface HostPlan {
   readonly instances: readonly string[];
   /** Why they cannot move. */
   readonly refusal: 'alone' | 'no-room' | null;
+  /** Instances that can be neither migrated nor shut down. */
+  readonly obstacles: readonly string[];
+  /** Hosts whose CPU cannot take its instances, and the remedy. */
+  readonly cpuWarning: string | null;
   /** What nobody can do while it is off. */
   readonly lost: readonly Capability[];
 }
@@ -87,6 +93,9 @@ export async function maintenanceFlow(input: RunInput, options: MaintenanceOptio
       const hosts = options.hosts ?? (await waitingHosts(run, open.connections, options.work));
       if (hosts.length > 0 && options.work !== 'return') {
         const plan = await planMaintenance(input.cluster, hosts, desk);
+        for (const { cpuWarning: message } of plan)
+          if (message !== null) run.engine.emit({ event: 'warning', message });
+        requireNoObstacles(plan);
         requireRoom(plan, options);
         await options.confirm(plan);
       }
@@ -118,11 +127,27 @@ export async function planMaintenance(
   hosts: readonly string[],
   desk: Pick<CloudDesk, 'loggedIn'> | undefined,
 ): Promise<readonly HostPlan[]> {
-  const look = desk === undefined ? { machines: [], instances: [] } : await lookAtCloud(desk);
+  const look =
+    desk === undefined ? { machines: [], instances: [], freeMiB: new Map<string, number>() } : await lookAtCloud(desk);
   return hosts.map((host) => {
-    const { moving, refusal } = movesFrom(host, look);
-    return { host, instances: moving.map(({ name }) => name), refusal, lost: lostWithout(cluster, host) };
+    const limit = cpuLimit(cluster, host, look.machines);
+    const { moving, refusal } = movesFrom(host, look, limit?.excluded);
+    return {
+      host,
+      instances: moving.map(({ name }) => name),
+      refusal,
+      obstacles: moving.flatMap((each) => obstacleOf(each) ?? []),
+      cpuWarning: limit?.warning ?? null,
+      lost: lostWithout(cluster, host),
+    };
   });
+}
+
+function requireNoObstacles(plan: readonly HostPlan[]): void {
+  const found = plan.flatMap(({ host, obstacles }) => obstacles.map((obstacle) => `${host}: ${obstacle}`));
+  if (found.length === 0) return;
+  const hint = 'nothing was changed. Agree with the owners on ending that state, then run the same command again';
+  throw new HastackError({ code: 'refused', message: found.join('\n'), hint });
 }
 
 function requireRoom(plan: readonly HostPlan[], { stopInstances }: Pick<MaintenanceOptions, 'stopInstances'>): void {
@@ -130,7 +155,7 @@ function requireRoom(plan: readonly HostPlan[], { stopInstances }: Pick<Maintena
   if (stuck.length === 0 || stopInstances) return;
   throw new HastackError({
     code: 'refused',
-    message: `instances that run on ${listed(stuck.map(({ host }) => host))} have no room elsewhere`,
+    message: `instances that run on ${listed(stuck.map(({ host }) => host))} do not fit on the other compute hosts that are up, enabled and have a compatible CPU`,
     hint: 'with --stop-instances they are shut down, and start again with their host',
   });
 }

@@ -1,5 +1,6 @@
 // Servers that run instances, as Nova counts them, and whether it may put new ones there. Compute API, microversion 2.64.
 // Manual: https://docs.openstack.org/api-ref/compute/#compute-services-os-services, #hypervisors-os-hypervisors
+import type { Cpu } from '../model/cpu-models.ts';
 import { listAll } from './pages.ts';
 import type { Session } from './session.ts';
 
@@ -10,8 +11,13 @@ export interface ComputeHost {
   readonly id: string;
   readonly name: string;
   readonly enabled: boolean;
+  readonly up: boolean;
+  /** Its id in Placement. */
+  readonly provider: string | undefined;
+  readonly cpu: Cpu | undefined;
   readonly reason: string | undefined;
   readonly memoryMiB: number;
+  /** By instances, and reserved for the host. */
   readonly memoryUsedMiB: number;
 }
 
@@ -19,10 +25,13 @@ interface Service {
   readonly id: string;
   readonly host: string;
   readonly status: string;
+  readonly state: string;
   readonly disabled_reason: string | null;
 }
 
 interface Hypervisor {
+  readonly id: string;
+  readonly cpu_info?: { readonly vendor?: string; readonly features?: readonly string[] };
   readonly service: { readonly host: string };
   readonly memory_mb: number;
   readonly memory_mb_used: number;
@@ -34,12 +43,16 @@ export async function listComputeHosts(session: Session, signal?: AbortSignal): 
     listAll<Service>(session, 'compute', { path: '/os-services?binary=nova-compute', key: 'services', ...common }),
     listAll<Hypervisor>(session, 'compute', { path: '/os-hypervisors/detail', key: 'hypervisors', ...common }),
   ]);
-  return services.map(({ id, host, status, disabled_reason: reason }) => {
+  return services.map(({ id, host, status, state, disabled_reason: reason }) => {
     const machine = hypervisors.find(({ service }) => service.host === host);
+    const { vendor, features: flags } = machine?.cpu_info ?? {};
     return {
       id,
       name: host,
       enabled: status === 'enabled',
+      up: state === 'up',
+      provider: machine?.id,
+      cpu: vendor && flags ? { vendor, flags } : undefined,
       reason: reason ?? undefined,
       memoryMiB: machine?.memory_mb ?? 0,
       memoryUsedMiB: machine?.memory_mb_used ?? 0,

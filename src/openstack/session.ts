@@ -32,6 +32,7 @@ export interface CredentialLogin extends Place {
 const TYPES = {
   identity: ['identity'],
   compute: ['compute'],
+  placement: ['placement'],
   network: ['network'],
   image: ['image'],
   volume: ['volumev3', 'block-storage'],

@@ -11,7 +11,9 @@ import { emptyHost } from '../operations/maintenance/empty-host.ts';
 import { leaveGroups, othersOut, rejoinGroups } from '../operations/maintenance/groups.ts';
 import type { GroupWork } from '../operations/maintenance/groups.ts';
 import type { CloudDesk } from '../operations/maintenance/moves.ts';
+import { requireNoGuests } from '../operations/maintenance/running-guests.ts';
 import { reboot } from '../remote/reboot.ts';
+import type { Session } from '../remote/transport.ts';
 import { UPDATE } from '../resources/updates-scripts.ts';
 import { currentOwner } from '../store/lock-owner.ts';
 import { awaitHealthy } from './await-healthy.ts';
@@ -53,7 +55,7 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
   try {
     if (work !== 'return') {
       await step('the others are well', async () => othersStay(held, connections, host));
-      await step('its instances leave', async () => emptied(held, tending));
+      await step('its instances leave', async () => emptied(held, connections, tending));
       isSilenced = true;
       await silence.begin(connections.sessions);
       await step('the others do without it', async () => {
@@ -62,13 +64,15 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
       });
     }
     if (work === 'leave') {
+      await checkDrained(held, connections, host);
       await silence.leave(connections.sessions);
       isSilenced = false;
       await tellManager(held, connections, { host, that: 'hostLeaves' });
       return;
     }
     if (work === 'update') await step('updates', async () => update(held, connections, host));
-    if (work !== 'return') await step('reboot', async () => rebootNow(held, locked, host));
+    if (work !== 'return')
+      await step('reboot', async () => rebootNow(held, locked, { host, session: connections.sessions.get(host) }));
     const now = await reachedAgain(held, open, host);
     await tellManager(held, now, { host, that: 'hostReturns' });
     await step('all is well', async () => {
@@ -181,10 +185,20 @@ function groupWork({ desired, engine: { signal } }: Run, { sessions }: Connectio
   return { desired, sessions, signal };
 }
 
-async function emptied({ engine: { emit } }: Run, { host, desk, stopInstances }: Tending): Promise<string | undefined> {
-  if (desk === undefined) return undefined;
-  const tell = (what: string): void => emit({ event: 'waiting', what: `${host}: ${what}`, seconds: 0 });
-  return emptyHost(desk, host, { stopInstances, tell });
+async function emptied(
+  run: Run,
+  connections: Connections,
+  { host, desk, stopInstances }: Tending,
+): Promise<string | undefined> {
+  const tell = (what: string): void => run.engine.emit({ event: 'waiting', what: `${host}: ${what}`, seconds: 0 });
+  const outcome = desk === undefined ? undefined : await emptyHost(desk, host, { stopInstances, tell });
+  await checkDrained(run, connections, host);
+  return outcome;
+}
+
+/** A host that is already off can still be put into maintenance. */
+async function checkDrained({ engine }: Run, { sessions }: Connections, host: string): Promise<void> {
+  if (sessions.has(host)) await requireNoGuests(host, sessions.get(host), engine.signal);
 }
 
 async function update({ engine: { signal } }: Run, { sessions }: Connections, host: string): Promise<string> {
@@ -199,7 +213,14 @@ async function update({ engine: { signal } }: Run, { sessions }: Connections, ho
   });
 }
 
-async function rebootNow({ engine }: Run, { alone, release, signal }: Locked, host: string): Promise<void> {
+async function rebootNow(
+  { engine }: Run,
+  { alone, release, signal }: Locked,
+  target: { readonly host: string; readonly session: Session | undefined },
+): Promise<void> {
+  const { host } = target;
+  // Again: an owner can start a stopped instance on a disabled host.
+  await requireNoGuests(host, target.session, signal);
   if (alone) await release();
   await reboot({
     host,

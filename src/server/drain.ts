@@ -5,7 +5,8 @@ import type { Clock } from '../model/clock.ts';
 import { HastackError } from '../model/error.ts';
 import { enableComputeHost } from '../openstack/compute-hosts.ts';
 import type { CloudInstance } from '../openstack/instances.ts';
-import { lookAtCloud, machineOf, moveAway, movesFrom, OUT_OF_USE } from '../operations/maintenance/moves.ts';
+import { moveAway } from '../operations/maintenance/migrate.ts';
+import { lookAtCloud, machineOf, movesFrom, OUT_OF_USE } from '../operations/maintenance/moves.ts';
 import type { CloudDesk, CloudLook } from '../operations/maintenance/moves.ts';
 import type { Cloud } from './cloud.ts';
 
@@ -48,13 +49,23 @@ export class Drains {
 
   async #move(host: string, moving: readonly CloudInstance[]): Promise<void> {
     const failed: Progress['failed'] = [];
-    for (const [index, { id, name }] of moving.entries()) {
+    for (const [index, instance] of moving.entries()) {
       // Given back to use meanwhile, or the console ends.
       if (!this.#running.has(host) || this.#desk.signal?.aborted === true) return;
-      // One after the other: each takes all that the network between the servers can carry.
-      // oxlint-disable-next-line no-await-in-loop
-      const reason = await moveAway(this.#desk, host, id);
-      if (reason !== undefined) failed.push({ instance: name, reason });
+      try {
+        // One after the other: each takes all that the network between the servers can carry.
+        // oxlint-disable-next-line no-await-in-loop
+        const reason = await moveAway(this.#desk, host, instance);
+        if (reason !== undefined) failed.push({ instance: instance.name, reason });
+      } catch (error) {
+        failed.push(
+          { instance: instance.name, reason: error instanceof Error ? error.message : String(error) },
+          ...moving
+            .slice(index + 1)
+            .map(({ name }) => ({ instance: name, reason: 'the drain stopped before its turn' })),
+        );
+        break;
+      }
       if (this.#running.has(host)) this.#running.set(host, { left: moving.length - index - 1, failed, ended: false });
     }
     if (this.#running.has(host)) this.#running.set(host, { left: 0, failed, ended: true });

@@ -42,7 +42,7 @@ describe('draining', () => {
   let cloud: Cloud;
   let drains: Drains;
   /** Moves take no time here. */
-  const clock = { ...systemClock, sleep: async () => systemClock.sleep(1) };
+  const clock = { ...systemClock, sleep: async (_ms: number, signal?: AbortSignal) => systemClock.sleep(1, signal) };
   beforeEach(async () => {
     api = await fakeCloud(10, ['cmp1', 'cmp2']);
     const login = { url: api.url, user: 'admin', password: 'secret', project: { name: 'admin' } };

@@ -52,7 +52,15 @@ export class Maintenance {
   async plan({ work, hosts }: Wish): Promise<MaintenancePlan> {
     this.#require({ work, hosts });
     const plan = await planMaintenance(this.#options.input.cluster, hosts, this.#desk());
-    return { work, hosts: plan.map((each) => ({ ...each, instances: [...each.instances], lost: [...each.lost] })) };
+    return {
+      work,
+      hosts: plan.map((each) => ({
+        ...each,
+        instances: [...each.instances],
+        obstacles: [...each.obstacles],
+        lost: [...each.lost],
+      })),
+    };
   }
 
   /** Asks every host, which takes a while; several who ask share the answer. */

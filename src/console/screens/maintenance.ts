@@ -117,8 +117,9 @@ function planned({ work, hosts }: MaintenancePlan, { begin, leavePlan, texts }: 
     { class: 'plan', role: 'group', key: 'plan' },
     h('p', {}, h('b', {}, say.asks[work](list(names)))),
     hosts.length > 1 && h('p', {}, say.inTurn),
-    hosts.map(({ host, instances: running, refusal, lost }) => [
+    hosts.map(({ host, instances: running, refusal, obstacles, cpuWarning, lost }) => [
       running.length > 0 && h('p', {}, say[refusal === null ? 'move' : 'stuck'](host, running.length)),
+      [...obstacles, cpuWarning].map((text) => text !== null && h('p', { class: 'trouble' }, text)),
       lost.length > 0 &&
         h('p', { class: 'trouble' }, say.lost(host, list(lost.map((capability) => capabilities[capability])))),
     ]),

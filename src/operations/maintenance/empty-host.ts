@@ -2,9 +2,12 @@
 // again with the host. Done again it goes on where it was cut off.
 import { plural } from '../../lib/text.ts';
 import { HastackError } from '../../model/error.ts';
-import { enableComputeHost } from '../../openstack/compute-hosts.ts';
+import { enableComputeHost, listComputeHosts } from '../../openstack/compute-hosts.ts';
+import { listInstances } from '../../openstack/instances.ts';
 import type { CloudInstance } from '../../openstack/instances.ts';
-import { lookAtCloud, moveAway, movesFrom, OUT_OF_USE, startWith, stopWith } from './moves.ts';
+import { isBusy } from './instance-states.ts';
+import { moveAway } from './migrate.ts';
+import { leaving, lookAtCloud, movesFrom, OUT_OF_USE, startWith, stopWith } from './moves.ts';
 import type { CloudDesk } from './moves.ts';
 
 export interface Emptying {
@@ -18,28 +21,55 @@ export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, 
   const look = await lookAtCloud(desk);
   const machine = look.machines.find(({ name }) => name === host);
   if (machine === undefined) return 'it runs none';
-  const { moving, refusal } = movesFrom(host, look);
+  const { refusal } = movesFrom(host, look);
   if (refusal !== null && !stopInstances) throw staying(host, 'the others have no room for them');
   if (machine.enabled) await desk.loggedIn(async (session) => enableComputeHost(session, machine, OUT_OF_USE));
-  const left: CloudInstance[] = [];
-  const reasons: string[] = [];
-  for (const [index, instance] of moving.entries()) {
-    tell(`instance ${index + 1} of ${moving.length} moves`);
-    // One after the other: each takes all that the network between the servers can carry. A second try often does it.
+  const reasons = new Map<string, string | undefined>();
+  let instances: readonly CloudInstance[];
+  // One at a time: each takes all the bandwidth between the hosts. Listed anew, since owners start and delete instances meanwhile.
+  for (;;) {
     // oxlint-disable-next-line no-await-in-loop
-    const reason = refusal ?? ((await moveAway(desk, host, instance.id)) && (await moveAway(desk, host, instance.id)));
-    if (reason === undefined) continue;
-    left.push(instance);
-    reasons.push(`${instance.name}: ${reason}`);
+    instances = await desk.loggedIn(listInstances);
+    const round = leaving(host, instances).filter(
+      (each) => !reasons.has(each.id) && (refusal !== 'alone' || isBusy(each)),
+    );
+    if (round.length === 0) break;
+    const total = reasons.size + round.length;
+    for (const instance of round) {
+      tell(`instance ${reasons.size + 1} of ${total} moves`);
+      // A second attempt often succeeds.
+      // oxlint-disable-next-line no-await-in-loop
+      reasons.set(instance.id, (await moveAway(desk, host, instance)) && (await moveAway(desk, host, instance)));
+    }
   }
-  if (left.length > 0 && !stopInstances) throw staying(host, reasons.join('; '));
+  const left = leaving(host, instances);
+  if (left.length > 0 && !stopInstances)
+    throw staying(
+      host,
+      left.map(({ id, name }) => `${name}: ${reasons.get(id) ?? 'it was started meanwhile'}`).join('; '),
+    );
+  requireStoppable(host, left);
   if (left.length > 0) await stopWith(desk, host, left);
-  return `${moving.length - left.length} moved${left.length === 0 ? '' : `, ${left.length} shut down`}`;
+  const moved = instances.filter((each) => reasons.has(each.id) && each.host !== host).length;
+  return `${moved} moved${left.length === 0 ? '' : `, ${left.length} shut down`}`;
+}
+
+/** Before the first is shut down: that would be in vain if another one keeps the host up. */
+function requireStoppable(host: string, instances: readonly CloudInstance[]): void {
+  const stuck = instances.filter((each) => each.status !== 'ACTIVE' || isBusy(each));
+  if (stuck.length === 0) return;
+  const names = stuck.map(({ id, name, status, task }) => `${name} (${id}, ${task ?? status})`);
+  throw new HastackError({
+    code: 'refused',
+    host,
+    message: `instances on ${host} could not be migrated, and Nova cannot stop them in their state: ${names.join(', ')}`,
+    hint: 'make them ACTIVE (openstack server unpause, unrescue or resize confirm), then run the same command again',
+  });
 }
 
 /** Nova may put instances there again, unless somebody else did not want that; those that were shut down start. */
 export async function useHost(desk: CloudDesk, host: string): Promise<string | undefined> {
-  const machine = (await lookAtCloud(desk)).machines.find(({ name }) => name === host);
+  const machine = (await desk.loggedIn(listComputeHosts)).find(({ name }) => name === host);
   if (machine?.reason === OUT_OF_USE) await desk.loggedIn(async (session) => enableComputeHost(session, machine));
   const started = await startWith(desk, host);
   return started === 0 ? undefined : `${plural(started, 'instance')} started again`;

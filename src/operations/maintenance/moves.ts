@@ -4,9 +4,11 @@ import type { Clock } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
 import { listComputeHosts } from '../../openstack/compute-hosts.ts';
 import type { ComputeHost } from '../../openstack/compute-hosts.ts';
-import { actOnInstance, listInstances, noteOnInstance, readInstance } from '../../openstack/instances.ts';
+import { freeMemoryMiB } from '../../openstack/free-memory.ts';
+import { actOnInstance, listInstances, noteOnInstance } from '../../openstack/instances.ts';
 import type { CloudInstance } from '../../openstack/instances.ts';
 import type { Session } from '../../openstack/session.ts';
+import { isBusy, mustLeave } from './instance-states.ts';
 
 /** An administrator's log-in that lasts. */
 export interface CloudDesk {
@@ -18,6 +20,8 @@ export interface CloudDesk {
 export interface CloudLook {
   readonly machines: readonly ComputeHost[];
   readonly instances: readonly CloudInstance[];
+  /** Of the hosts that are enabled and up, by name. */
+  readonly freeMiB: ReadonlyMap<string, number>;
 }
 
 export interface Moves {
@@ -34,49 +38,52 @@ export interface Moves {
 /** Why Nova puts nothing on a host, as its operators read it. */
 export const OUT_OF_USE = 'maintenance, by hastack';
 
-const POLL_MS = 2000;
-/** Memory that changes quickly takes long to copy. */
-const MOVE_MS = 15 * 60_000;
+export const POLL_MS = 2000;
 
 export async function lookAtCloud({ loggedIn }: Pick<CloudDesk, 'loggedIn'>): Promise<CloudLook> {
   return loggedIn(async (session) => {
     const [machines, instances] = await Promise.all([listComputeHosts(session), listInstances(session)]);
-    return { machines, instances };
+    const freeMiB = new Map<string, number>();
+    for (const { name, provider, enabled, up } of machines) {
+      // oxlint-disable-next-line no-await-in-loop
+      if (enabled && up && provider !== undefined) freeMiB.set(name, await freeMemoryMiB(session, provider));
+    }
+    return { machines, instances, freeMiB };
   });
 }
 
-export function movesFrom(host: string, { machines, instances }: CloudLook): Moves {
-  const here = instances.filter((each) => each.host === host);
-  const others = machines.filter(({ name, enabled }) => enabled && name !== host);
-  const moving = here.filter(runs);
-  const needMiB = moving.reduce((sum, { memoryMiB }) => sum + memoryMiB, 0);
-  const roomMiB = others.reduce((sum, each) => sum + Math.max(0, each.memoryMiB - each.memoryUsedMiB), 0);
+/** `excluded`: hosts that cannot be destinations. */
+export function movesFrom(host: string, { instances, freeMiB }: CloudLook, excluded: readonly string[] = []): Moves {
+  const others = [...freeMiB].filter(([name]) => name !== host);
+  const free = others.filter(([name]) => !excluded.includes(name)).map(([, each]) => each);
+  const moving = leaving(host, instances);
+  // A migration that is under way has claimed its memory already.
+  const sizes = moving.filter(({ task }) => task !== 'migrating').map(({ memoryMiB }) => memoryMiB);
   return {
     moving,
-    staying: here.filter((each) => !runs(each)),
-    needMiB,
-    roomMiB,
-    refusal: moving.length === 0 ? null : others.length === 0 ? 'alone' : needMiB > roomMiB ? 'no-room' : null,
+    staying: instances.filter((each) => each.host === host && !mustLeave(each)),
+    needMiB: sum(sizes),
+    roomMiB: sum(free),
+    refusal: moving.length === 0 ? null : others.length === 0 ? 'alone' : mayFit(sizes, free) ? null : 'no-room',
   };
 }
 
-/** Undefined when it is elsewhere, else why not. */
-export async function moveAway({ loggedIn, clock, signal }: CloudDesk, host: string, id: string) {
-  try {
-    await loggedIn(async (session) => actOnInstance(session, id, 'move'));
-    const until = clock.monotonic() + MOVE_MS;
-    while (clock.monotonic() < until) {
-      // oxlint-disable-next-line no-await-in-loop
-      await clock.sleep(POLL_MS, signal);
-      // oxlint-disable-next-line no-await-in-loop
-      const now = await loggedIn(async (session) => readInstance(session, id, signal));
-      if (now.host !== host) return undefined;
-      if (now.task === undefined) return `it is still there, ${now.status.toLowerCase()}`;
-    }
-    return 'it has not moved in 15 minutes';
-  } catch (error) {
-    return error instanceof Error ? error.message : String(error);
-  }
+/** Those that Nova is working on come first, so that migrations do not overlap; then the largest, which are hardest to place. */
+export function leaving(host: string, instances: readonly CloudInstance[]): readonly CloudInstance[] {
+  return instances
+    .filter((each) => each.host === host && mustLeave(each))
+    .toSorted((a, b) => Number(isBusy(b)) - Number(isBusy(a)) || b.memoryMiB - a.memoryMiB);
+}
+
+/** False only when no placement exists: in total, or because the free memory is in pieces too small for some size. */
+function mayFit(sizes: readonly number[], free: readonly number[]): boolean {
+  const lacksSlots = (size: number): boolean =>
+    sizes.filter((each) => each >= size).length > sum(free.map((each) => Math.floor(each / size)));
+  return sum(sizes) <= sum(free) && ![...new Set(sizes)].some(lacksSlots);
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, each) => total + each, 0);
 }
 
 /** On an instance: the host for which it was shut down, and with which it starts again. */
@@ -102,7 +109,7 @@ export async function stopWith(desk: CloudDesk, host: string, instances: readonl
     host,
     ...(desk.signal && { signal: desk.signal }),
     probe: async () => {
-      const left = (await lookAtCloud(desk)).instances.filter((each) => ids.has(each.id) && each.status !== 'SHUTOFF');
+      const left = (await desk.loggedIn(listInstances)).filter((each) => ids.has(each.id) && each.status !== 'SHUTOFF');
       return left.length === 0 ? ready(undefined) : notYet(left.map(({ name }) => name).join(', '));
     },
   });
@@ -110,7 +117,7 @@ export async function stopWith(desk: CloudDesk, host: string, instances: readonl
 
 /** Resolves with how many were started. */
 export async function startWith(desk: CloudDesk, host: string): Promise<number> {
-  const waiting = (await lookAtCloud(desk)).instances.filter(({ metadata }) => metadata[STOPPED_FOR] === host);
+  const waiting = (await desk.loggedIn(listInstances)).filter(({ metadata }) => metadata[STOPPED_FOR] === host);
   for (const { id, status } of waiting) {
     // oxlint-disable-next-line no-await-in-loop
     await desk.loggedIn(async (session) => {
@@ -129,8 +136,4 @@ export function machineOf({ machines }: Pick<CloudLook, 'machines'>, host: strin
     message: `${host} runs no instances`,
     hint: 'nothing was changed',
   });
-}
-
-function runs({ status }: CloudInstance): boolean {
-  return status === 'ACTIVE' || status === 'PAUSED';
 }

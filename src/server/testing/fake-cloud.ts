@@ -87,6 +87,9 @@ function answerTo(question: Question): { readonly status?: number; readonly answ
   if (pathname === '/v2.1/servers/detail') return { answer: pageOf(question) };
   if (pathname === '/v2.1/os-hypervisors/detail') return { answer: { hypervisors: machines(question) } };
   if (pathname.startsWith('/v2.1/os-services')) return services(question);
+  // Migrations end at once here; operations/maintenance/drain.test.ts has a Nova in which they take time.
+  if (pathname === '/v2.1/os-migrations') return { answer: { migrations: [] } };
+  if (pathname.startsWith('/placement/')) return { answer: providerOf(question) };
   if (pathname.endsWith('/remote-consoles')) return { answer: { remote_console: { url: SCREEN } } };
   if (pathname.includes('/metadata')) return noteOn(question);
   return question.method === 'GET' ? oneOf(question) : actOn(question);
@@ -94,10 +97,16 @@ function answerTo(question: Question): { readonly status?: number; readonly answ
 
 function machines({ cloud: { hosts, instances, memoryMiB } }: Question): readonly unknown[] {
   return hosts.map((host) => ({
+    id: host,
     service: { host },
     memory_mb: memoryMiB,
     memory_mb_used: instances.filter((each) => each.host === host).length * 4096,
   }));
+}
+
+function providerOf({ url, cloud: { instances, memoryMiB } }: Question): unknown {
+  if (!url.pathname.endsWith('/usages')) return { total: memoryMiB, reserved: 0, allocation_ratio: 1 };
+  return { usages: { MEMORY_MB: instances.filter(({ host }) => url.pathname.includes(`/${host}/`)).length * 4096 } };
 }
 
 /** Their ids are their hosts. */
@@ -113,6 +122,7 @@ function services({ url, method, body, cloud: { hosts, disabled, reasons } }: Qu
   const all = hosts.map((host) => ({
     id: host,
     host,
+    state: 'up',
     status: disabled.has(host) ? 'disabled' : 'enabled',
     disabled_reason: disabled.has(host) ? (reasons.get(host) ?? 'a reason') : null,
   }));
@@ -140,7 +150,7 @@ function tokenOf(origin: string, name: string, roles: readonly string[]): unknow
     type,
     endpoints: [{ interface: 'public', region: 'RegionOne', url: `${origin}${path}` }],
   });
-  const catalog = [endpoint('identity', '/v3'), endpoint('compute', '/v2.1')];
+  const catalog = [endpoint('identity', '/v3'), endpoint('compute', '/v2.1'), endpoint('placement', '/placement')];
   return {
     token: { user: { id: 'u', name }, project: { id: 'p' }, roles: roles.map((role) => ({ name: role })), catalog },
   };

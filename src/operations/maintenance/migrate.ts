@@ -1,0 +1,83 @@
+// One live migration, followed by Nova's record until it has ended, however long that takes: Nova aborts it by itself after
+// live_migration_completion_timeout. A migration or another task that is already under way is waited for first.
+// Manual: https://docs.openstack.org/nova/2025.1/admin/live-migration-usage.html
+import { notYet, ready, waitUntil } from '../../lib/poll.ts';
+import type { Probed } from '../../lib/poll.ts';
+import { HastackError } from '../../model/error.ts';
+import { isStatus } from '../../openstack/api-error.ts';
+import { actOnInstance, readInstance } from '../../openstack/instances.ts';
+import type { CloudInstance } from '../../openstack/instances.ts';
+import { hasEnded, lastLiveMigration } from '../../openstack/migrations.ts';
+import type { Migration } from '../../openstack/migrations.ts';
+import { isBusy, mustLeave, obstacleOf } from './instance-states.ts';
+import { POLL_MS } from './moves.ts';
+import type { CloudDesk } from './moves.ts';
+
+/** Without any progress. Longer than Nova's long_rpc_timeout of 30 minutes, which limits the preparation. */
+const STALLED_MS = 35 * 60_000;
+
+interface Settled {
+  /** Absent: it was deleted. */
+  readonly instance?: CloudInstance;
+  readonly migration?: Migration | undefined;
+}
+
+/**
+ * Undefined when the instance no longer runs on the host, else why it does. Rejects when no other migration should be
+ * started: this one has stalled, or has left the instance in ERROR.
+ */
+export async function moveAway(desk: CloudDesk, host: string, moving: CloudInstance): Promise<string | undefined> {
+  const before = await settled(desk, moving);
+  if (before.instance?.host !== host || !mustLeave(before.instance)) return undefined;
+  const obstacle = obstacleOf(before.instance);
+  if (obstacle !== undefined) return obstacle;
+  // A request whose answer was lost may have started the migration all the same.
+  const rejection = await desk
+    .loggedIn(async (session) => actOnInstance(session, moving.id, 'move'))
+    .then(() => undefined, messageOf);
+  const { instance, migration } = await settled(desk, moving, before);
+  const events = `openstack server event list ${moving.id}`;
+  if (instance?.status === 'ERROR') {
+    const message = `the live migration of ${moving.name} left it in ERROR`;
+    throw new HastackError({ code: 'apply-failed', host, message, hint: `find the cause with \`${events}\`` });
+  }
+  if (instance?.host !== host) return undefined;
+  const outcome =
+    migration?.uuid === before.migration?.uuid ? 'did not start' : `ended with status ${migration?.status}`;
+  return rejection ?? `its live migration ${outcome} (${events})`;
+}
+
+/** `before`: the state before our own request. An older record that Nova never closed is not waited for. */
+async function settled(desk: CloudDesk, { id, name }: CloudInstance, before?: Settled): Promise<Settled> {
+  let lastProgress = '';
+  let wasMigrating = false;
+  const probe = async (signal: AbortSignal): Promise<Probed<Settled>> => {
+    const migration = await desk.loggedIn(async (session) => lastLiveMigration(session, id, signal));
+    const instance = await desk.loggedIn(async (session) => readInstance(session, id, signal));
+    wasMigrating ||= instance.task === 'migrating';
+    const isCurrent = before === undefined ? wasMigrating : migration?.uuid !== before.migration?.uuid;
+    const isRunning = isCurrent && migration !== undefined && !hasEnded(migration);
+    if (!isRunning && !isBusy(instance)) return ready({ instance, migration });
+    const progress = isRunning
+      ? `its migration is ${migration.status}, last updated ${migration.updated_at ?? 'never'}`
+      : `its task is ${instance.task ?? instance.status}`;
+    const hasAdvanced = progress !== lastProgress;
+    lastProgress = progress;
+    return notYet(progress, hasAdvanced);
+  };
+  return waitUntil<Settled>({
+    clock: desk.clock,
+    deadlineMs: STALLED_MS,
+    periodMs: POLL_MS,
+    what: `progress of the instance ${name}`,
+    hint: `see \`openstack server event list ${id}\`; the same command waits for it again`,
+    ...(desk.signal && { signal: desk.signal }),
+    // The migration goes on while the API does not answer.
+    probe: async (signal) =>
+      probe(signal).catch((error: unknown) => (isStatus(error, 404) ? ready({}) : notYet(messageOf(error)))),
+  });
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
