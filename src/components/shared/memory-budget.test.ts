@@ -12,7 +12,7 @@ function budgetOf(host: string, changes: Partial<Cluster> = {}) {
 it('counts services where they run, with their workers', () => {
   const nova = (workers: number) => ({ services: { nova: { hosts: ['ctl1'], workers } } });
   expect(budgetOf('cmp1', nova(8))).toEqual({ servicesMiB: 1792, perOsdMiB: 5120, ratio: 1 });
-  expect(budgetOf('ctl1', nova(8)).servicesMiB - budgetOf('ctl1', nova(4)).servicesMiB).toBe(4 * 768);
+  expect(budgetOf('ctl1', nova(8)).servicesMiB - budgetOf('ctl1', nova(4)).servicesMiB).toBe(4 * 896);
 });
 
 it('follows config, where the host and nova-compute.conf win', () => {

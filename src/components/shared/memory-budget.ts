@@ -1,4 +1,4 @@
-// The memory that the services of a host need under load. The figures are planning estimates with headroom, except where an
+// The memory that the services of a host need under load. The figures are estimates, rounded up from processes on twins, except where an
 // option sets them (buffer pool, memcached, osd_memory_target). docs/guide/sizing.md explains them.
 // Source for Ceph: https://docs.ceph.com/en/reef/start/hardware-recommendations/#ram
 import { serviceHosts } from '../../model/cluster.ts';
@@ -21,13 +21,13 @@ const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWo
   etcd: { fixed: 128 },
   pacemaker: { fixed: 256 },
   monitoring: { fixed: 1024 },
-  keystone: { fixed: 512 },
-  placement: { fixed: 0, perWorker: 96 },
-  glance: { fixed: 128, perWorker: 128 },
-  nova: { fixed: 384, perWorker: 768 },
-  neutron: { fixed: 768, perWorker: 512 },
-  cinder: { fixed: 512, perWorker: 160 },
-  heat: { fixed: 128, perWorker: 320 },
+  keystone: { fixed: 640 },
+  placement: { fixed: 0, perWorker: 128 },
+  glance: { fixed: 192, perWorker: 192 },
+  nova: { fixed: 384, perWorker: 896 },
+  neutron: { fixed: 1024, perWorker: 512 },
+  cinder: { fixed: 640, perWorker: 192 },
+  heat: { fixed: 128, perWorker: 384 },
   horizon: { fixed: 0, perWorker: 192 },
 };
 const CEPH_MONITOR_AND_MANAGER = 2048;
