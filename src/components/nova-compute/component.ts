@@ -10,11 +10,11 @@ import { seconds } from '../../model/seconds.ts';
 import { mergeOverrides } from '../../formats/overrides.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
-import { virtType } from '../../resources/virt-type.ts';
 import { locks } from '../oslo/sections.ts';
 import { REPORTS, timer } from '../shared/timers.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
-import { CEPH_SECRET, CEPH_UUID_SECRET, CONF, VIRT_TYPE_CONF, novaComputeConf } from './config.ts';
+import { CEPH_SECRET, CEPH_UUID_SECRET, CONF, novaComputeConf } from './config.ts';
+import { HOST_SETTINGS_ARGUMENTS, hostSettings } from './host-settings.ts';
 import { computeIdentity } from './identity.ts';
 import {
   LIBVIRT_CERTIFICATE,
@@ -85,7 +85,6 @@ export default component({
 });
 
 function computeResources(ctx: HostContext): readonly Resource[] {
-  const wanted = ctx.options('nova')['virtType'];
   return [
     ...cephKeys(ctx),
     locks('nova'),
@@ -98,11 +97,7 @@ function computeResources(ctx: HostContext): readonly Resource[] {
       secrets: [ctx.secret('nova/keystone'), ctx.secret('nova/messaging')],
       notifies: NOTIFIES,
     }),
-    virtType({
-      path: VIRT_TYPE_CONF,
-      ...(wanted === 'kvm' || wanted === 'qemu' ? { wanted } : {}),
-      notifies: NOTIFIES,
-    }),
+    ...hostSettings(ctx, NOTIFIES),
     configFile(ctx, {
       path: `/etc/systemd/system/${UNIT}.service.d/hastack.conf`,
       overrideAs: `${UNIT}.service`,
@@ -111,10 +106,10 @@ function computeResources(ctx: HostContext): readonly Resource[] {
         Unit: { StartLimitIntervalSec: '0' },
         Service: {
           Environment: 'OS_OSLO_MESSAGING_RABBIT__PROCESSNAME=nova-compute',
-          // The file of how instances run comes first, so that overrides of the spec count.
+          // The host's settings come first, so that overrides of the spec count.
           ExecStart: [
             '',
-            `/usr/bin/nova-compute --config-file=${VIRT_TYPE_CONF} --config-file=${CONF} --log-file=/var/log/nova/nova-compute.log`,
+            `/usr/bin/nova-compute ${HOST_SETTINGS_ARGUMENTS} --config-file=${CONF} --log-file=/var/log/nova/nova-compute.log`,
           ],
           Restart: 'always',
           RestartSec: '1s',

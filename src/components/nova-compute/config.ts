@@ -1,4 +1,4 @@
-// nova-compute.conf: all that nova-compute reads, besides how instances run (resources/virt-type.ts). Not nova.conf,
+// nova-compute.conf: all that nova-compute reads, besides what depends on the host (host-settings.ts). Not nova.conf,
 // which on a host that serves the API too holds the passwords of the databases: compute has no business with those.
 // Overrides of nova.conf for a compute host are laid over it all the same.
 // Manual: https://docs.openstack.org/nova/2025.1/configuration/config.html, /admin/configuration/hypervisor-kvm.html
@@ -13,7 +13,6 @@ import { CEPH_FSID_SECRET, volumeStore } from '../../model/volume-store.ts';
 
 const NAME = 'nova';
 export const CONF = '/etc/nova/nova-compute.conf';
-export const VIRT_TYPE_CONF = '/etc/nova/hastack-virt-type.conf';
 export const CEPH_SECRET = 'nova/ceph';
 export const CEPH_UUID_SECRET = 'nova/ceph-uuid';
 const CONSOLE = 'nova-novncproxy';
