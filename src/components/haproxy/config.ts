@@ -172,6 +172,8 @@ function backendLines(ctx: HostContext, endpoint: Contributed<EndpointContributi
     ...(servesAlone(ctx, endpoint) ? oneServerLines() : [['balance', endpoint.balance]]),
     // Nobody works for a client that gave up while its request was waiting.
     ...(endpoint.uwsgi === undefined ? [] : [['option', 'abortonclose']]),
+    // uWSGI closes the connection after each response without announcing it. HAProxy would reuse it and then drop the client.
+    ...(endpoint.mode === 'http' ? [['option', 'http-server-close']] : []),
     ...retryLines(endpoint),
     ...serverLines(ctx, endpoint),
     ...lastResortLines(ctx, endpoint),
