@@ -40,6 +40,7 @@ import neutronOvsAgent from './neutron-ovs-agent/component.ts';
 import nova from './nova/component.ts';
 import novaAggregates from './nova-aggregates/component.ts';
 import novaCompute from './nova-compute/component.ts';
+import novaHostMapping from './nova-host-mapping.ts';
 import ovnCentral from './ovn-central/component.ts';
 import ovnHost from './ovn-host/component.ts';
 import ovnMirrored from './ovn-mirrored.ts';
@@ -51,6 +52,7 @@ import qdeviceClient from './qdevice-client.ts';
 import rabbitmq from './rabbitmq/component.ts';
 import rabbitmqMirrored from './rabbitmq-mirrored.ts';
 import resolver from './resolver.ts';
+import tokenCheck from './token-check.ts';
 
 export const COMPONENTS = [
   apt,
@@ -94,6 +96,7 @@ export const COMPONENTS = [
   nova,
   novaAggregates,
   novaCompute,
+  novaHostMapping,
   ovnCentral,
   ovnHost,
   ovnMirrored,
@@ -105,6 +108,7 @@ export const COMPONENTS = [
   rabbitmq,
   rabbitmqMirrored,
   resolver,
+  tokenCheck,
 ];
 
 export type ComponentId =
@@ -149,6 +153,7 @@ export type ComponentId =
   | 'nova'
   | 'nova-aggregates'
   | 'nova-compute'
+  | 'nova-host-mapping'
   | 'ovn-central'
   | 'ovn-host'
   | 'ovn-mirrored'
@@ -159,4 +164,5 @@ export type ComponentId =
   | 'qdevice-client'
   | 'rabbitmq'
   | 'rabbitmq-mirrored'
-  | 'resolver';
+  | 'resolver'
+  | 'token-check';

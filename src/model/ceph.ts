@@ -23,7 +23,8 @@ export const CEPH_CLIENTS = {
   nova: [
     { pool: 'vms', access: 'write' },
     { pool: 'volumes', access: 'write' },
-    { pool: 'images', access: 'read' },
+    // A snapshot is cloned into this pool. Without write access Nova exports the whole disk to the host and uploads it.
+    { pool: 'images', access: 'write' },
   ],
 } as const satisfies Readonly<Record<string, readonly PoolAccess[]>>;
 export type CephClient = keyof typeof CEPH_CLIENTS;

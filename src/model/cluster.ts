@@ -160,6 +160,8 @@ export interface Cluster {
   readonly existingCeph?: ExistingCeph;
   /** Of the service `monitoring`. */
   readonly alertReceivers?: AlertReceivers;
+  /** Keystone domains other than Default that `cloud:` and its files name. */
+  readonly loginDomains?: readonly string[];
   /** Those of `services` that are only planned; in clusters that predictions are made of. */
   readonly onlyPlanned?: readonly string[];
   readonly overrides: { readonly all: FileOverrides; readonly hosts: Readonly<Record<string, FileOverrides>> };

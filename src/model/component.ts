@@ -45,6 +45,8 @@ export interface EndpointContribution {
   readonly backendPort?: number;
   /** URL path in the catalogue: `/v3`. */
   readonly path: string;
+  /** Below `path`: a cheap GET that needs a token. The health checks use it to see that the API accepts tokens. */
+  readonly authenticatedPath?: string;
   readonly mode: 'http' | 'tcp';
   /** Whom it answers. The spec says at which VIP (model/vip.ts). */
   readonly vips: readonly Audience[];

@@ -10,6 +10,7 @@ import { filesOfCeph } from './existing-ceph.ts';
 import type { SpecCheck } from './check.ts';
 import { CLOUD_RULE, checkCloud, parseCloudFile } from './cloud/check.ts';
 import type { ParsedCloudFile } from './cloud/check.ts';
+import { loginDomains } from './cloud/domains.ts';
 import type { CloudFile } from './cloud/objects.ts';
 
 export interface LoadedSpec extends SpecCheck {
@@ -23,7 +24,19 @@ export async function loadSpec(path: string): Promise<LoadedSpec> {
   const text = decode(path, await read(path, 'the spec'));
   const check = await checkWithFiles(text, path);
   const { files: cloudFiles, findings } = await loadCloud(check, path);
-  return { ...check, findings: [...check.findings, ...findings], text, file: path, cloudFiles };
+  return {
+    ...withLoginDomains(check, cloudFiles),
+    findings: [...check.findings, ...findings],
+    text,
+    file: path,
+    cloudFiles,
+  };
+}
+
+function withLoginDomains(check: SpecCheck, files: readonly CloudFile[]): SpecCheck {
+  const domains = loginDomains(files);
+  if (check.cluster === undefined || domains.length === 0) return check;
+  return { ...check, cluster: { ...check.cluster, loginDomains: domains } };
 }
 
 async function checkWithFiles(text: string, path: string): Promise<SpecCheck> {

@@ -12,6 +12,7 @@ import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { mirroredUnit, runsWithMirror } from '../shared/mirror.ts';
+import { purgeTimer } from '../oslo/purge.ts';
 import { locks } from '../oslo/sections.ts';
 import { uwsgiIni, uwsgiUnit } from '../oslo/uwsgi.ts';
 import { VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';
@@ -49,6 +50,8 @@ const account = accounts({
   pools: (cluster) => workersOf(cluster, NAME) + OTHER_POOLS,
   messaging: true,
 });
+
+const PURGE: readonly string[] = ['cinder-manage db purge "$days"'];
 
 export default component({
   id: NAME,
@@ -93,7 +96,7 @@ export default component({
   endpoints: [endpoint],
   ports: [{ port: API_PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
   steps: [
-    { on: 'each', resources: hostResources },
+    { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
     { on: 'one', resources: () => [databaseSchema()] },
     {
       on: 'members',

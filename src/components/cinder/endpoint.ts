@@ -11,6 +11,7 @@ export const endpoint: EndpointContribution = {
   serviceName: 'cinderv3',
   port: API_PORT,
   path: '/v3',
+  authenticatedPath: '/types?limit=1',
   mode: 'http',
   vips: ['public', 'internal'],
   backendUse: 'internal',

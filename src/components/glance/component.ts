@@ -3,6 +3,7 @@
 // Runs as Debian runs it, by eventlet and not under uWSGI.
 // Manual: https://docs.openstack.org/glance/2025.1/admin/
 import type { ConfigTree } from '../../formats/config-tree.ts';
+import { managedHeader } from '../../formats/managed-header.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
@@ -10,7 +11,7 @@ import type { ComponentRule } from '../../model/failure.ts';
 import type { MemberGroup } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
-import { directory } from '../../resources/file.ts';
+import { directory, file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { BUSY } from '../shared/balancer.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
@@ -27,10 +28,11 @@ import {
   whereItRuns,
 } from '../shared/mirror.ts';
 import { resourceId } from '../shared/mirror-cib.ts';
+import { purgeTimer } from '../oslo/purge.ts';
 import { lockDirectory } from '../oslo/sections.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
-import { DATA, NAME, PORT, glanceConf, storeOf } from './config.ts';
+import { DATA, LOCATION_POLICY, NAME, PORT, glanceConf, storeOf } from './config.ts';
 
 const UNIT = 'glance-api';
 const HEALTH_PATH = '/healthcheck';
@@ -55,6 +57,7 @@ const endpoint: EndpointContribution = {
   serviceName: NAME,
   port: PORT,
   path: '',
+  authenticatedPath: '/v2/images?limit=1',
   mode: 'http',
   vips: ['public', 'internal'],
   backendUse: 'internal',
@@ -66,13 +69,16 @@ const endpoint: EndpointContribution = {
   timeouts: { client: UPLOAD_TIMEOUT, server: UPLOAD_TIMEOUT, check: BUSY.check },
 };
 
+/** Not purge_images_table: a user could then upload another image under the id of a deleted one (OSSN-0075). */
+const PURGE: readonly string[] = ['glance-manage db purge --age_in_days "$days" --max_rows 10000'];
+
 export default component({
   id: NAME,
   title: 'Glance',
   roles: ['control'],
   after: ['keystone', 'ceph', 'ceph-client', 'glance-nfs'],
   when: (cluster) => NAME in cluster.services,
-  packages: ['glance-api', ...DATABASE_CLIENT, 'python3-memcache', 'python3-rados', 'python3-rbd'],
+  packages: ['glance-api', ...DATABASE_CLIENT, 'python3-memcache', 'python3-rados', 'python3-rbd', 'qemu-utils'],
   units: [`${UNIT}.service`],
   ...account,
   secrets: [...account.secrets, { name: CEPH_SECRET, kind: 'ceph-key' }],
@@ -81,7 +87,7 @@ export default component({
   endpoints: [endpoint],
   ports: [{ port: PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
   steps: [
-    { on: 'each', resources: hostResources },
+    { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
     { on: 'one', resources: () => [databaseSchema()] },
     { on: 'one', resources: (ctx) => (isMirrored(ctx.cluster, NAME) ? runsWithMirror(ctx, UNIT) : []) },
     { on: 'members', group },
@@ -129,6 +135,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     ...[...(nfs || mirrored ? [] : [`${DATA}/images`]), `${DATA}/staging`, `${DATA}/tasks`, lockDirectory(NAME)].map(
       (path) => directory({ path, ...owned }),
     ),
+    ...(storeOf(ctx.cluster) === 'ceph' ? [locationPolicy()] : []),
     configFile(ctx, {
       path: '/etc/glance/glance-api.conf',
       format: 'ini',
@@ -147,6 +154,16 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     }),
     ...(mirrored ? mirroredUnit(ctx, UNIT, START_TIMEOUT) : [unit(UNIT, { group: NAME })]),
   ];
+}
+
+/** Read after Debian's 00_default_policy.yaml. */
+function locationPolicy(): Resource {
+  const rules = Object.entries(LOCATION_POLICY).map(([name, rule]) => `${name}: "${rule}"\n`);
+  return file({
+    path: '/etc/glance/policy.d/50_hastack.yaml',
+    content: managedHeader('#') + rules.join(''),
+    notifies: NOTIFIES,
+  });
 }
 
 function afterMount({ Unit = {}, ...rest }: ConfigTree): ConfigTree {

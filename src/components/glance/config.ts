@@ -37,7 +37,10 @@ export function glanceConf(ctx: HostContext): ConfigTree {
       worker_self_reference_url: `http://${address}:${PORT}`,
       // Nova and Cinder clone an image of the same Ceph instead of copying it; only where the answer is of use.
       show_image_direct_url: ceph,
+      // Nova registers a snapshot that it cloned inside Ceph by setting the image's location: see LOCATION_POLICY.
+      ...(ceph ? { show_multiple_locations: true } : {}),
     },
+    ...(ceph ? CONVERT_TO_RAW : {}),
     glance_store: { default_backend: ceph ? 'rbd' : 'file' },
     ...(ceph ? { rbd: rbdSection(ctx.cluster) } : { file: { filesystem_store_datadir: imagesOf(ctx.cluster) } }),
     os_glance_staging_store: { filesystem_store_datadir: `${DATA}/staging` },
@@ -50,6 +53,23 @@ export function glanceConf(ctx: HostContext): ConfigTree {
     oslo_policy: POLICY,
   };
 }
+
+/** Nova and Cinder clone only raw images. Applies to the import workflow; a plain upload is stored as it is. */
+const CONVERT_TO_RAW: ConfigTree = {
+  image_import_opts: { image_import_plugins: '[image_conversion]' },
+  image_conversion: { output_format: 'raw' },
+};
+
+const SERVICES_ONLY = 'role:admin or role:service or service_roles:service';
+
+/**
+ * By default every member may set the location of an own image, and so read or delete the data of another project's
+ * (OSSN-0090). Nova and Cinder send their service token along with the user's.
+ */
+export const LOCATION_POLICY: Readonly<Record<string, string>> = {
+  set_image_location: SERVICES_ONLY,
+  add_image_location: SERVICES_ONLY,
+};
 
 function imagesOf(cluster: Cluster): string {
   return isMirrored(cluster, NAME) ? `${MIRROR_DIRECTORY}/${NAME}` : `${DATA}/images`;

@@ -15,6 +15,7 @@ import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule, workerRule } from '../oslo/failure.ts';
+import { purgeTimer } from '../oslo/purge.ts';
 import { CA_FILE, locks } from '../oslo/sections.ts';
 import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
@@ -42,6 +43,8 @@ const account = accounts({
   messaging: true,
 });
 
+const PURGE: readonly string[] = ['heat-manage purge_deleted --granularity days "$days"'];
+
 export default component({
   id: NAME,
   title: 'Heat',
@@ -55,7 +58,7 @@ export default component({
   endpoints: APIS.map(({ endpoint }) => endpoint),
   ports: APIS.map(({ endpoint }) => ({ port: endpoint.port, protocol: 'tcp', use: 'internal', from: 'members' })),
   steps: [
-    { on: 'each', resources: hostResources },
+    { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
     { on: 'one', resources: (ctx: ClusterContext) => [databaseSchema(), ...stackDomain(ctx)] },
     { on: 'members', group: (ctx: ClusterContext) => workerGroup(ctx, { id: ENGINE, component: NAME, unit: ENGINE }) },
     ...APIS.map((api): ComponentStep => ({

@@ -46,6 +46,7 @@ export const apiEndpoint: EndpointContribution = {
   serviceName: 'heat',
   port: 8004,
   path: '/v1/%(tenant_id)s',
+  authenticatedPath: '/build_info',
   // The engine answers a call when it has begun the work, but validates large templates first.
   timeouts: { server: RPC_TIMEOUT + 10, check: BUSY.check },
   uwsgi: { file: 'heat-api-uwsgi.ini', threads: THREADS },

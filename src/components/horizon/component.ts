@@ -40,6 +40,8 @@ const STATIC = '/var/lib/openstack-dashboard/static';
 const LOGS = '/var/log/horizon';
 /** The log-in page: Django, the templates and the settings are all there. Looked at once, after a start. */
 const HEALTH_PATH = '/auth/login/';
+/** Seconds without a byte. */
+const IDLE_TIMEOUT = 300;
 const NOTIFIES = [`unit:${UNIT}`] as const;
 
 const endpoint: EndpointContribution = {
@@ -56,7 +58,7 @@ const endpoint: EndpointContribution = {
   // they are slow, which pages would make them.
   check: { kind: 'http', path: '/', expect: '302' },
   // Images are uploaded through it, and pages wait for several services.
-  timeouts: { client: 300, server: 300, check: BUSY.check },
+  timeouts: { client: IDLE_TIMEOUT, server: IDLE_TIMEOUT, check: BUSY.check },
   cutSessionsAfter: BUSY.cutSessionsAfter,
   uwsgi: UWSGI,
 };
@@ -147,7 +149,8 @@ function horizonIni(ctx: HostContext): ConfigTree {
     directory: DIRECTORY,
     log: `${LOGS}/horizon.log`,
   });
-  return { uwsgi: { ...uwsgi, 'static-map': `/static=${STATIC}` } };
+  // By default uWSGI drops an upload that stalls for 4 s.
+  return { uwsgi: { ...uwsgi, 'socket-timeout': IDLE_TIMEOUT, 'static-map': `/static=${STATIC}` } };
 }
 
 const SERVICE: ConfigTree = {

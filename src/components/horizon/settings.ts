@@ -4,7 +4,7 @@
 // Manual: https://docs.openstack.org/horizon/2025.1/configuration/settings.html, Django 4.2 "Settings"
 import { managedHeader } from '../../formats/managed-header.ts';
 import type { HostContext } from '../../model/component.ts';
-import { regionOf } from '../oslo/identity.ts';
+import { DOMAIN, regionOf } from '../oslo/identity.ts';
 import { CA_FILE, cacheServers } from '../oslo/sections.ts';
 import { vipAddress } from '../shared/vips.ts';
 
@@ -40,6 +40,22 @@ function ownSettings(ctx: HostContext): Record<string, Python> {
     OPENSTACK_SSL_CACERT: CA_FILE,
     AVAILABLE_REGIONS: [[ctx.endpointUrl('identity', 'internal'), regionOf(ctx)]],
     TIME_ZONE: 'UTC',
+    // Django holds an uploaded image here until Glance has it. Debian 13 keeps /tmp in memory.
+    FILE_UPLOAD_TEMP_DIR: '/var/tmp',
+    OPENSTACK_CINDER_FEATURES: { enable_backup: true },
+    ...domainSettings(ctx),
+  };
+}
+
+/** An operator who switched the domain field on under `config:` keeps the text field: the spec may not name all domains. */
+function domainSettings(ctx: HostContext): Record<string, Python> {
+  const { loginDomains = [] } = ctx.cluster;
+  const overrides = ctx.overrides('local_settings.py')[''] ?? {};
+  if (loginDomains.length === 0 || 'OPENSTACK_KEYSTONE_MULTIDOMAIN_SUPPORT' in overrides) return {};
+  return {
+    OPENSTACK_KEYSTONE_MULTIDOMAIN_SUPPORT: true,
+    OPENSTACK_KEYSTONE_DOMAIN_DROPDOWN: true,
+    OPENSTACK_KEYSTONE_DOMAIN_CHOICES: [DOMAIN, ...loginDomains].map((name) => [name, name]),
   };
 }
 

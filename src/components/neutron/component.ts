@@ -64,6 +64,7 @@ const endpoint: EndpointContribution = {
   serviceName: NAME,
   port: PORT,
   path: '',
+  authenticatedPath: '/v2.0/extensions/router',
   mode: 'http',
   vips: ['public', 'internal'],
   backendUse: 'internal',

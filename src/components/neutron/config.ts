@@ -49,8 +49,8 @@ export function neutronConf(ctx: HostContext): ConfigTree {
       // Nova waits for these before it starts an instance.
       notify_nova_on_port_status_changes: true,
       notify_nova_on_port_data_changes: true,
-      // Of networks without tunnels; what tunnels leave is reckoned from path_mtu.
-      global_physnet_mtu: Math.min(...mtus, tunnelMtu(ctx)),
+      // The upper limit of every network, tunnels included; path_mtu and physical_network_mtus lower it for each.
+      global_physnet_mtu: Math.max(...mtus, tunnelMtu(ctx)),
       // OVN answers DHCP itself: Neutron would look for an agent for every network, and warn that there is none.
       ...(agents ? agentDefaults(ctx) : { dhcp_agent_notification: false }),
     },

@@ -2,10 +2,10 @@
 // for. A zone is an aggregate that has one. Made once for the cluster, by a control host, when all compute hosts are up.
 // Manual: https://docs.openstack.org/nova/2025.1/admin/aggregates.html, /admin/availability-zones.html
 import type { Cluster } from '../../model/cluster.ts';
-import { hostsWithRole } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import { file } from '../../resources/file.ts';
 import { runOnce } from '../../resources/run.ts';
+import { controlHostsOf } from '../shared/service-hosts.ts';
 import { AGGREGATES_PROGRAM } from './program.ts';
 
 const PROGRAM = '/usr/local/lib/hastack/nova-aggregates';
@@ -16,8 +16,8 @@ export default component({
   title: 'Host aggregates and availability zones',
   service: 'nova',
   roles: [],
-  placedOn: novaHosts,
-  after: ['nova', 'nova-compute'],
+  placedOn: (cluster) => controlHostsOf(cluster, 'nova'),
+  after: ['nova', 'nova-compute', 'nova-host-mapping'],
   when: (cluster) => wantedOf(cluster) !== undefined,
   steps: [
     {
@@ -44,11 +44,6 @@ export default component({
   // Entries in Nova's database.
   failure: () => [],
 });
-
-function novaHosts(cluster: Cluster): readonly string[] {
-  const listed = cluster.services['nova']?.['hosts'];
-  return Array.isArray(listed) ? listed.map(String) : hostsWithRole(cluster, 'control').map(({ name }) => name);
-}
 
 /** `services.nova.aggregates`, checked by the schema. */
 function wantedOf(cluster: Cluster): Readonly<Record<string, unknown>> | undefined {

@@ -26,6 +26,7 @@ import {
   libvirtFiles,
   libvirtUnits,
 } from './libvirt.ts';
+import { MIGRATION_SSH_PORT, MIGRATION_SSH_SECRETS, migrationSsh } from './migration-ssh.ts';
 import { tapsStayOn } from './taps.ts';
 
 const UNIT = 'nova-compute';
@@ -53,6 +54,7 @@ export default component({
   secrets: [
     { name: CEPH_SECRET, kind: 'ceph-key' },
     { name: CEPH_UUID_SECRET, kind: 'uuid' },
+    ...MIGRATION_SSH_SECRETS,
   ],
   cephUsers: (cluster) =>
     'ceph' in cluster.services ? [{ client: 'nova', secret: CEPH_SECRET, owner: 'root', group: 'nova' }] : [],
@@ -69,11 +71,15 @@ export default component({
   ports: [
     { port: LIBVIRT_TLS_PORT, protocol: 'tcp', use: 'internal', from: 'members' },
     { port: MIGRATION_PORTS.first, through: MIGRATION_PORTS.last, protocol: 'tcp', use: 'internal', from: 'members' },
+    { port: MIGRATION_SSH_PORT, protocol: 'tcp', use: 'internal', from: 'members' },
     // Consoles, for the proxies on the control hosts.
     { port: 5900, through: 6899, protocol: 'tcp', use: 'internal', from: 'members' },
   ],
   steps: [
-    { on: 'each', resources: (ctx) => [...libvirtFiles(ctx), ...libvirtUnits(), ...tapsStayOn(ctx)] },
+    {
+      on: 'each',
+      resources: (ctx) => [...libvirtFiles(ctx), ...libvirtUnits(), ...tapsStayOn(ctx), ...migrationSsh(ctx)],
+    },
     { on: 'each', resources: computeResources },
   ],
   health: (ctx) => [

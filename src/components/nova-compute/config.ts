@@ -35,6 +35,8 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
       vif_plugging_is_fatal: true,
       // What ran before a power cut runs again, unless it was started elsewhere meanwhile.
       resume_guests_state_on_host_boot: true,
+      // 3 s each. Cinder downloads and converts an image that it cannot clone: the default of 3 minutes fails large ones.
+      block_device_allocate_retries: 600,
     },
     cache: cacheSection(ctx),
     placement: client,

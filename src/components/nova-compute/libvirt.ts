@@ -24,6 +24,8 @@ export const SOCKETS = ['libvirtd', 'libvirtd-ro', 'libvirtd-admin', 'libvirtd-t
 
 const LIBVIRTD = ['unit:libvirtd'];
 const QEMU_TLS = '/etc/hastack/tls-qemu';
+/** Where hastack up to 79f3b233 wrote its rules. */
+const DEPRECATED_APPARMOR_FILE = '/etc/apparmor.d/local/abstractions/libvirt-qemu';
 
 export function libvirtFiles(ctx: HostContext): readonly Resource[] {
   return [
@@ -101,8 +103,13 @@ function qemuTls(): readonly Resource[] {
       symlink({ path: `${QEMU_TLS}/${side}-key.pem`, target: key }),
     ]),
     file({
-      path: '/etc/apparmor.d/local/abstractions/libvirt-qemu',
+      path: '/etc/apparmor.d/abstractions/libvirt-qemu.d/hastack',
       content: `# Written by hastack: certificates of live migration.\n${QEMU_TLS}/ r,\n${QEMU_TLS}/** r,\n${ca} r,\n${certificate} r,\n${key} r,\n`,
+    }),
+    runOnce({
+      name: 'libvirt-deprecated-apparmor-file',
+      unless: sh`! grep -qs '^# Written by hastack' ${DEPRECATED_APPARMOR_FILE}`,
+      script: sh`rm -f ${DEPRECATED_APPARMOR_FILE}`,
     }),
   ];
 }

@@ -11,6 +11,7 @@ import { unit } from '../../resources/unit.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import type { ApiGroupOptions } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
+import { purgeTimer } from '../oslo/purge.ts';
 import { locks } from '../oslo/sections.ts';
 import { uwsgiIni, uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
@@ -35,6 +36,13 @@ import {
 
 const UNITS = [API, METADATA, CONDUCTOR, SCHEDULER, CONSOLE];
 
+/** archive_deleted_rows exits with 1 when it has archived rows, purge with 3 when there were none. */
+const PURGE: readonly string[] = [
+  'before=$(date -u -d "$days days ago" +%FT%T)',
+  'nova-manage db archive_deleted_rows --before "$before" --all-cells --task-log --max_rows 200 --until-complete --sleep 1 || [ $? = 1 ]',
+  'nova-manage db purge --before "$before" --all-cells || [ $? = 3 ]',
+];
+
 export default component({
   id: NAME,
   title: 'Nova',
@@ -57,7 +65,7 @@ export default component({
   endpoints: ENDPOINTS,
   ports: ENDPOINTS.map(({ port }) => ({ port, protocol: 'tcp', use: 'internal', from: 'members' })),
   steps: [
-    { on: 'each', resources: hostResources },
+    { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
     { on: 'one', resources: cells },
     { on: 'members', group: (ctx) => workerGroup(ctx, { id: CONDUCTOR, component: NAME, unit: CONDUCTOR }) },
     { on: 'members', group: (ctx) => workerGroup(ctx, { id: SCHEDULER, component: NAME, unit: SCHEDULER }) },

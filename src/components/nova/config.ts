@@ -31,6 +31,8 @@ export function novaConf(ctx: HostContext): ConfigTree {
       // Seconds. Six reports may be lost before a compute host counts as down and gets no more instances.
       report_interval: REPORTS.interval,
       service_down_time: REPORTS.downAfter,
+      // Otherwise a resize fails where no other host has capacity, or where there is only one.
+      allow_resize_to_same_host: true,
     },
     api: { auth_strategy: 'keystone' },
     api_database: databaseSection(ctx, 'nova_api'),
@@ -39,6 +41,7 @@ export function novaConf(ctx: HostContext): ConfigTree {
     conductor: { workers },
     // Seconds. New compute hosts are mapped to their cell without a hand.
     scheduler: { workers, discover_hosts_in_cells_interval: 30 },
+    ...schedulerFilters(ctx),
     keystone: client,
     keystone_authtoken: authtokenSection(ctx, NAME, 'compute'),
     service_user: serviceUserSection(ctx, NAME),
@@ -56,6 +59,25 @@ export function novaConf(ctx: HostContext): ConfigTree {
     oslo_middleware: MIDDLEWARE,
     oslo_policy: POLICY,
   };
+}
+
+/** Source: nova/conf/scheduler.py. */
+const DEFAULT_FILTERS: readonly string[] = [
+  'ComputeFilter',
+  'ComputeCapabilitiesFilter',
+  'ImagePropertiesFilter',
+  'ServerGroupAntiAffinityFilter',
+  'ServerGroupAffinityFilter',
+];
+
+/** Only where an aggregate has properties: with these filters, a flavor with an unscoped extra spec needs a matching aggregate. */
+function schedulerFilters(ctx: HostContext): ConfigTree {
+  const aggregates = (ctx.options(NAME)['aggregates'] ?? {}) as Readonly<
+    Record<string, { readonly properties?: object }>
+  >;
+  if (Object.values(aggregates).every(({ properties = {} }) => Object.keys(properties).length === 0)) return {};
+  const filters = [...DEFAULT_FILTERS, 'AggregateInstanceExtraSpecsFilter', 'AggregateImagePropertiesIsolation'];
+  return { filter_scheduler: { enabled_filters: filters.join(',') } };
 }
 
 function consoleSection(ctx: HostContext): OptionTable {

@@ -12,6 +12,7 @@ export const apiEndpoint: EndpointContribution = {
   serviceName: 'nova',
   port: API_PORT,
   path: '/v2.1',
+  authenticatedPath: '/flavors?limit=1',
   vips: ['public', 'internal'],
   // Its versions, to anybody: the page for checks is behind a log-in in the pipelines of this release.
   check: { kind: 'http', path: '/', expect: '200' },

@@ -37,6 +37,7 @@ const endpoint: EndpointContribution = {
   serviceName: NAME,
   port: PORT,
   path: '',
+  authenticatedPath: '/resource_providers',
   mode: 'http',
   vips: ['public', 'internal'],
   backendUse: 'internal',

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
-import { FEW_PROCESSORS, WORKERS, mode, workers } from './shared.ts';
+import { FEW_PROCESSORS, WORKERS, mode, purgeAfterDays, workers } from './shared.ts';
 
 export default service({
   title: 'Cinder (volumes)',
@@ -19,6 +19,7 @@ export default service({
   options: {
     mode,
     workers,
+    purgeAfterDays,
     store: z.enum(['ceph', 'lvm', 'nfs']).optional().describe('Where volumes are kept.'),
     server: z
       .string()

@@ -1,7 +1,7 @@
 // Images that instances start from.
 import { z } from 'zod';
 import { service } from './service.ts';
-import { WORKERS, mode, workers } from './shared.ts';
+import { WORKERS, mode, purgeAfterDays, workers } from './shared.ts';
 
 export default service({
   title: 'Glance (images)',
@@ -11,6 +11,7 @@ export default service({
   options: {
     mode,
     workers,
+    purgeAfterDays,
     store: z
       .enum(['file', 'nfs', 'glusterfs', 'ceph', 'swift', 'cinder'])
       .optional()

@@ -1,6 +1,6 @@
 // Stacks: resources that are made and removed as one.
 import { service } from './service.ts';
-import { WORKERS, mode, workers } from './shared.ts';
+import { WORKERS, mode, purgeAfterDays, workers } from './shared.ts';
 
 export default service({
   title: 'Heat (orchestration)',
@@ -14,6 +14,6 @@ export default service({
   ],
   forInstances: true,
   atVip: true,
-  options: { mode, workers },
+  options: { mode, workers, purgeAfterDays },
   profiles: WORKERS,
 });

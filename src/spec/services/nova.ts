@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { HOST_MODEL } from '../../model/guest-cpu.ts';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
-import { FEW_PROCESSORS, LITTLE_MEMORY, WORKERS, workers } from './shared.ts';
+import { FEW_PROCESSORS, LITTLE_MEMORY, WORKERS, purgeAfterDays, workers } from './shared.ts';
 
 const aggregate = z
   .strictObject({
@@ -48,6 +48,7 @@ export default service({
   atVip: true,
   options: {
     workers,
+    purgeAfterDays,
     virtType: z
       .enum(['kvm', 'qemu'])
       .optional()

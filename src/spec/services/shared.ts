@@ -13,6 +13,19 @@ export const workers = value.count
   .optional()
   .describe('Processes of each of its parts per host; 4 unless given. More use more cores and more memory.');
 
+/** Nova computes usage reports from deleted rows: a report on the past year stays complete. */
+export const PURGE_AFTER_DAYS = 400;
+/** cinder-manage and glance-manage refuse an age that reaches back before 1970. */
+const LONGEST_RETENTION = 20_000;
+
+export const purgeAfterDays = z
+  .int()
+  .min(1)
+  .max(LONGEST_RETENTION)
+  .optional()
+  .describe(`Days for which the database keeps the records of deleted objects; ${PURGE_AFTER_DAYS} unless given.`)
+  .meta({ title: `a number of days from 1 to ${LONGEST_RETENTION}`, examples: ['90'] });
+
 export const FEW_PROCESSORS = 'several twins share the processors of one machine';
 export const LITTLE_MEMORY = 'several twins share the memory of one machine';
 export const NO_DISKS = 'a container has no disks of its own: its OSD is on a file';

@@ -14,3 +14,5 @@ OPENSTACK_ENDPOINT_TYPE = "internalURL"
 OPENSTACK_SSL_CACERT = "/etc/hastack/tls/ca.crt"
 AVAILABLE_REGIONS = (("https://10.10.10.10:5000/v3", "RegionOne",),)
 TIME_ZONE = "UTC"
+FILE_UPLOAD_TEMP_DIR = "/var/tmp"
+OPENSTACK_CINDER_FEATURES = {"enable_backup": True}
