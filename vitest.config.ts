@@ -2,12 +2,17 @@
 // minutes; one file at a time, see `npm run real`).
 import { defineConfig } from 'vitest/config';
 
+// Node loads the compiled knowledge itself: transforming megabytes of data would slow every test start.
+const server = { deps: { external: [/\/build\/knowledge\//] } };
+
 export default defineConfig({
   test: {
+    globalSetup: ['test/support/compile-knowledge.mjs'],
     projects: [
       {
         test: {
           name: 'unit',
+          server,
           include: ['src/**/*.test.ts', 'test/unit/**/*.test.ts'],
           // One module registry per worker: half the time. No test may lean on what another left in a module.
           isolate: false,
@@ -21,6 +26,7 @@ export default defineConfig({
       {
         test: {
           name: 'real',
+          server,
           include: ['test/real/**/*.test.ts'],
           testTimeout: 900_000,
           hookTimeout: 900_000,

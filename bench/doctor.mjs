@@ -13,9 +13,7 @@ import { parseArgs } from 'node:util';
 import { refuseIdlePriority } from './lib/machine.mjs';
 import { median, series } from './lib/results.mjs';
 
-const { SIGNATURE_FAMILIES } = await import(
-  new URL('../build/doctor/signatures/registry.gen.js', import.meta.url).href
-);
+const { SIGNATURES } = await import('#knowledge/signatures');
 const MAIN = fileURLToPath(new URL('../dist/main.js', import.meta.url));
 const MOST_MIB = 200;
 const SAMPLE_MS = 20;
@@ -66,7 +64,7 @@ function writeLog(file, bytes, every) {
 /** The texts of which every matching line holds one: what a person would search for first. */
 function hintFile(folder) {
   const file = join(folder, 'hints');
-  writeFileSync(file, `${[...new Set(SIGNATURE_FAMILIES.flat().flatMap(({ hints }) => hints))].join('\n')}\n`);
+  writeFileSync(file, `${[...new Set(SIGNATURES.flatMap(({ hints }) => hints))].join('\n')}\n`);
   return file;
 }
 
@@ -115,7 +113,7 @@ try {
   const bytes = writeLog(log, Number(values.mebibytes) * 2 ** 20, events);
   const outage = join(folder, 'outage.log');
   const outageBytes = writeLog(outage, bytes / 4, OUTAGE);
-  const patterns = SIGNATURE_FAMILIES.flat().length;
+  const patterns = SIGNATURES.length;
   const record = series('doctor', { bytes, patterns, oneEventIn: events, outage: OUTAGE });
   const sides = {
     hints: { argv: ['grep', '-cFf', hintFile(folder), log], mebibytes: bytes / 2 ** 20 },

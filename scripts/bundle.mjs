@@ -7,10 +7,16 @@ import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { rolldown } from 'rolldown';
 
+import { compileKnowledge } from './knowledge/compile.mjs';
+
 const DAY = 24 * 3600 * 1000;
 const ROOT = resolve(import.meta.dirname, '..');
 const directory = resolve(process.argv[2] ?? join(ROOT, 'dist'));
 
+await compileKnowledge().catch((error) => {
+  console.error(error.message);
+  process.exit(1);
+});
 const output = [
   ...(await build({ input: 'src/lab/supervisor-main.ts' })),
   ...(await build({ input: { console: 'src/console/main.ts' }, platform: 'browser' }, { minify: true })),

@@ -16,7 +16,6 @@ const REGISTRIES = [
   { folder: 'src/spec/services', name: 'SERVICES', id: 'ServiceName', main: 'service.ts', byId: true },
   { folder: 'src/spec/rules', name: 'SPEC_RULES', id: 'SpecRuleFile', main: 'rule.ts' },
   { folder: 'src/audit/rules', name: 'RULE_FAMILIES', id: 'RuleFamily' },
-  { folder: 'src/doctor/signatures', name: 'SIGNATURE_FAMILIES', id: 'SignatureFamily' },
   { folder: 'src/checks', name: 'CHECKS', id: 'CheckId', main: 'check.ts' },
 ];
 

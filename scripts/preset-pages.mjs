@@ -148,12 +148,7 @@ function page(preset) {
 function auditLines({ inherent = {} }) {
   const rules = Object.entries(inherent);
   if (rules.length === 0) return [];
-  return [
-    '## What `hastack audit` says of it',
-    '',
-    ...rules.map(([rule, reason]) => `- [${rule}](../../reference/rules/${rule}.md): ${reason}`),
-    '',
-  ];
+  return ['## What `hastack audit` says of it', '', ...rules.map(([rule, reason]) => `- ${rule}: ${reason}`), ''];
 }
 
 const line = (cells) => `| ${cells.join(' | ')} |`;

@@ -132,11 +132,11 @@ async function knownMessages(
   texts: readonly SourceFile[],
 ): Promise<readonly KnownMessage[]> {
   if (texts.length === 0) return [];
-  const [{ SIGNATURE_FAMILIES }, { messagesIn }] = await Promise.all([
-    import('../doctor/signatures/registry.gen.ts'),
+  const [{ SIGNATURES }, { messagesIn }] = await Promise.all([
+    import('#knowledge/signatures'),
     import('../doctor/messages.ts'),
   ]);
-  return messagesIn(texts, SIGNATURE_FAMILIES.flat(), world.clock.now());
+  return messagesIn(texts, SIGNATURES, world.clock.now());
 }
 
 function nothingRecognised(paths: readonly string[]): HastackError {

@@ -85,8 +85,7 @@ function text(placeholder: string, brief: string) {
 
 async function diagnosePaths(call: Call<DoctorFlags>, ...paths: readonly string[]): Promise<number> {
   const { flags, world } = call;
-  const { SIGNATURE_FAMILIES } = await import('../doctor/signatures/registry.gen.ts');
-  const signatures: readonly Signature[] = SIGNATURE_FAMILIES.flat();
+  const { SIGNATURES: signatures } = await import('#knowledge/signatures');
   if (flags.schema === true) {
     const { DOCTOR_SCHEMA } = await import('../doctor/output/schema.ts');
     world.stdout.write(`${JSON.stringify(DOCTOR_SCHEMA, null, 2)}\n`);

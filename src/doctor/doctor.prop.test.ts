@@ -1,5 +1,6 @@
 // Fuzz: no reader and no scan throws or hangs, whatever it is given (2,000 cases each), and every count stays true.
 // The cases are real lines with pieces cut out, doubled, swapped and spoilt, and plain random text.
+import { SAMPLES } from '#knowledge/samples';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
@@ -9,13 +10,12 @@ import { jsonText } from './output/documents.ts';
 import { doctorText } from './output/terminal.ts';
 import { READERS } from './readers/readers.ts';
 import { templateOf } from './template.ts';
-import { readSamples } from './testing/samples.ts';
 import { NEWEST, scanText } from './testing/scan-text.ts';
 import { cases } from '../../test/support/cases.ts';
 
-const LINES = [...(await readSamples()).values()]
-  .flatMap((table) => Object.values(table))
-  .flatMap(({ bad, good }) => [...bad, ...good]);
+const LINES = Object.values(SAMPLES)
+  .flat()
+  .flatMap(({ matches, nearMisses }) => [...matches, ...nearMisses]);
 const EXTRA = [
   `{"__REALTIME_TIMESTAMP":"1795262584000000","_HOSTNAME":"ctl1","MESSAGE":[104,"x",null],"PRIORITY":9}`,
   '2026-11-21 12:03:04.000+0000: 7: error : virX:12 : hello',

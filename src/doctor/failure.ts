@@ -1,13 +1,13 @@
 // Whether a line tells of a failure. Most programs write a level; in syslog many do not, there the words tell.
+import { SHARED } from '#knowledge/shared';
+
 import { LEVELS } from './line.ts';
 import type { LogLine } from './line.ts';
 
 const ERROR = LEVELS.indexOf('error');
 
 /** What runs a cloud: of other programs on a host only lines with a level count. */
-export const CLOUD_PROGRAMS =
-  'haproxy|keepalived|corosync|pacemaker|crmd|lrmd|stonith|sbd|pcsd?|rabbitmq|beam|epmd|mysqld?|mariadb|galera|garbd|ceph|rbd|ovs|ovn|libvirt|virt|qemu|dnsmasq|nova|neutron|cinder|glance|keystone|heat|octavia|masakari|placement|barbican|designate|ironic|magnum|manila|swift|horizon|apache2|httpd|nginx|uwsgi|memcached|redis|etcd|drbd|chronyd|iscsid|tgtd|multipathd|killall|clustercheck|docker|podman|kolla';
-export const CLOUD = new RegExp(`^(?:${CLOUD_PROGRAMS})`, 'i');
+export const CLOUD = new RegExp(`^(?:${SHARED['host.cloud-programs']})`, 'i');
 const WORDS =
   /\b(?:failed|failure|cannot|can't|could not|couldn't|unable to|denied|refused|fatal|aborting|error)\b(?!s?[ =:]*0\b)/i;
 /** Open vSwitch keeps errors for what it cannot go on after: vlog(7). */

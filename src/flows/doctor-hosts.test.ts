@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { diagnose } from '../doctor/diagnose.ts';
 import { LogIntake } from '../doctor/intake.ts';
 import { Matcher } from '../doctor/matcher.ts';
-import { SIGNATURE_FAMILIES } from '../doctor/signatures/registry.gen.ts';
+import { SIGNATURES } from '#knowledge/signatures';
 import { FakeTransport } from '../remote/fake.ts';
 import type { FakeHandler } from '../remote/fake.ts';
 import { hostsOf } from '../sources/hosts-of.ts';
@@ -32,7 +32,7 @@ it('finds what went wrong on the hosts that answer and names the one that does n
   );
   transport.cut('ctl3');
   const unreachable: string[] = [];
-  const intake = new LogIntake({ matcher: new Matcher(SIGNATURE_FAMILIES.flat()), zoneMinutes: 0 });
+  const intake = new LogIntake({ matcher: new Matcher(SIGNATURES), zoneMinutes: 0 });
   const request = {
     hosts: ['ctl1', 'ctl2', 'ctl3'],
     hours: 2,

@@ -46,14 +46,14 @@ export class Doctor {
 
   async #diagnosed(unread: string[]): Promise<DoctorReport> {
     // Hundreds of signatures, which nobody needs before.
-    const [{ SIGNATURE_FAMILIES }, { LogIntake }, { Matcher }, { diagnose }, { hostsOf }] = await Promise.all([
-      import('../doctor/signatures/registry.gen.ts'),
+    const [{ SIGNATURES }, { LogIntake }, { Matcher }, { diagnose }, { hostsOf }] = await Promise.all([
+      import('#knowledge/signatures'),
       import('../doctor/intake.ts'),
       import('../doctor/matcher.ts'),
       import('../doctor/diagnose.ts'),
       import('../sources/hosts-of.ts'),
     ]);
-    const intake = new LogIntake({ matcher: new Matcher(SIGNATURE_FAMILIES.flat()), zoneMinutes: 0 });
+    const intake = new LogIntake({ matcher: new Matcher(SIGNATURES), zoneMinutes: 0 });
     const request = { hours: HOURS, skip: () => undefined, unreachable: (host: string) => void unread.push(host) };
     for await (const file of doctorHostsFlow(this.#input, request)) await this.#take(intake.begin(file), file);
     const { stories, locations } = intake.end();

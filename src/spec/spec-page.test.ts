@@ -1,4 +1,4 @@
-// The reference of the spec is that of the schema. `node scripts/rule-pages.mjs` writes it.
+// The reference of the spec is that of the schema. `node scripts/spec-page.mjs` writes it.
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { specPage } from './testing/spec-page.ts';

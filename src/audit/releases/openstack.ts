@@ -1,16 +1,18 @@
 // Releases of OpenStack in their order, which release a file is for, and what options its service has there.
 import type { AuditFile, Estate } from '../estate.ts';
-import { BARBICAN } from './barbican.ts';
-import { CINDER } from './cinder.ts';
-import { GLANCE } from './glance.ts';
-import { HEAT } from './heat.ts';
-import { KEYSTONE } from './keystone.ts';
-import { MASAKARI } from './masakari.ts';
-import { NEUTRON } from './neutron.ts';
-import { NOVA } from './nova.ts';
-import { OCTAVIA } from './octavia.ts';
-import { OSLO } from './oslo.ts';
-import { PLACEMENT } from './placement.ts';
+import {
+  BARBICAN,
+  CINDER,
+  GLANCE,
+  HEAT,
+  KEYSTONE,
+  MASAKARI,
+  NEUTRON,
+  NOVA,
+  OCTAVIA,
+  OSLO,
+  PLACEMENT,
+} from './tables.ts';
 import type { Entry, Vocabulary } from './vocabulary.ts';
 
 const RELEASES = (

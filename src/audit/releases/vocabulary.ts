@@ -1,13 +1,5 @@
 // The words that a program knows, by section and release: which there are, since when, until when, what took their
-// place. Facts only, kept as text that people can read and search:
-//
-//   [vrrp_instance vrrp_sync_group]     words of these sections; [*] of any
-//   interface version>1.2.19            there since 1.2.19
-//   plugin_dir<1.2.19                   gone since 1.2.19
-//   auth_uri=www_authenticate_uri<train the old name of another option, taken until then
-//   ssl_mode:off|on                     one of these values; :int, :bool, :float, :port are kinds
-//
-// A vocabulary is read when it is first asked.
+// place. The notation is described in knowledge/README.md. A vocabulary is read when it is first asked.
 
 export interface Entry {
   readonly word: string;
@@ -24,13 +16,16 @@ export interface Entry {
 const ENTRY =
   /^(?<word>[^<>=:]+)(?:=(?<instead>[^<>:]+))?(?::(?<values>[^<>]+))?(?:>(?<since>[^<]+))?(?:<(?<gone>.+))?$/;
 
+/** The entries by the sections that have them; several sections are separated by spaces. */
+type Table = Readonly<Record<string, readonly string[]>>;
+
 export class Vocabulary {
-  readonly #text: string;
+  readonly #table: Table;
   #entries: ReadonlyMap<string, readonly Entry[]> | undefined;
   #sections: ReadonlySet<string> | undefined;
 
-  constructor(text: string) {
-    this.#text = text;
+  constructor(table: Table) {
+    this.#table = table;
   }
 
   /** What a word is there: an entry that still holds before one of old releases. */
@@ -62,7 +57,7 @@ export class Vocabulary {
   }
 
   #read(): ReadonlyMap<string, readonly Entry[]> {
-    this.#entries ??= read(this.#text);
+    this.#entries ??= read(this.#table);
     return this.#entries;
   }
 }
@@ -71,16 +66,11 @@ function holdsIn({ sections }: Entry, section: string): boolean {
   return sections.includes(section) || sections.includes('*');
 }
 
-function read(text: string): ReadonlyMap<string, readonly Entry[]> {
+function read(table: Table): ReadonlyMap<string, readonly Entry[]> {
   const found = new Map<string, Entry[]>();
-  let sections: readonly string[] = [];
-  for (const line of text.split('\n')) {
-    const header = /^\[(.*)\]$/.exec(line)?.[1];
-    if (header !== undefined) {
-      sections = header.split(' ');
-      continue;
-    }
-    for (const each of line.split(' ')) {
+  for (const [header, entries] of Object.entries(table)) {
+    const sections = header.split(' ');
+    for (const each of entries) {
       const { word, instead, values, since, gone } = ENTRY.exec(each)?.groups ?? {};
       if (word === undefined) continue;
       const entry = { word, sections, instead, values, since, gone };

@@ -5,7 +5,7 @@ import { flatMapped } from '../../lib/flat-mapped.ts';
 import { editDistance, nearestAmong } from '../../lib/nearest.ts';
 import { remembered } from '../../lib/remembered.ts';
 import type { AuditFile, Estate } from '../estate.ts';
-import { DATABASES, GONE } from '../releases/mariadb.ts';
+import { DATABASES, GONE } from '../releases/tables.ts';
 import { isCommand } from './commands.ts';
 
 export interface DatabaseOption {

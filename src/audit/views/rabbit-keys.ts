@@ -4,7 +4,7 @@ import { flatMapped } from '../../lib/flat-mapped.ts';
 import { isWithinEdits, nearestAmong } from '../../lib/nearest.ts';
 import { firstMatching } from '../../lib/patterns.ts';
 import type { AuditFile, Estate } from '../estate.ts';
-import { RABBITMQ } from '../releases/rabbitmq.ts';
+import { RABBITMQ } from '../releases/tables.ts';
 import type { Entry } from '../releases/vocabulary.ts';
 
 export interface RabbitOption {

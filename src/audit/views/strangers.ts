@@ -5,8 +5,7 @@ import type { PlacedNode } from '../../formats/keepalived-conf-read.ts';
 import { editDistance, nearestAmong } from '../../lib/nearest.ts';
 import { remembered } from '../../lib/remembered.ts';
 import type { AuditFile, Estate } from '../estate.ts';
-import { HAPROXY } from '../releases/haproxy.ts';
-import { KEEPALIVED } from '../releases/keepalived.ts';
+import { HAPROXY, KEEPALIVED } from '../releases/tables.ts';
 import type { Entry, Vocabulary } from '../releases/vocabulary.ts';
 import { isCommand } from './commands.ts';
 

@@ -1,11 +1,11 @@
 // Scans a text as one log, for tests.
+import { SIGNATURES } from '#knowledge/signatures';
+
 import type { FileStory } from '../scan.ts';
 import { FileScan } from '../scan.ts';
 import { Matcher } from '../matcher.ts';
-import type { Signature } from '../signature.ts';
-import { SIGNATURE_FAMILIES } from '../signatures/registry.gen.ts';
 
-export const SIGNATURES: readonly Signature[] = SIGNATURE_FAMILIES.flat();
+export { SIGNATURES };
 const MATCHER = new Matcher(SIGNATURES);
 /** The last second of the day of the samples. */
 export const NEWEST = Date.UTC(2026, 10, 21, 23, 59, 59);

@@ -10,7 +10,7 @@ export function specPage(): string {
   return [
     '# Keys of the spec',
     '',
-    '<!-- Written by `node scripts/rule-pages.mjs` from the schema; do not edit. -->',
+    '<!-- Written by `node scripts/spec-page.mjs` from the schema; do not edit. -->',
     '',
     'Only `cluster`, `networks`, `vips` and `hosts` have to be there. `hastack check --explain` shows what counts where a key is left out,',
     'and `hastack init` writes a spec to begin with. NAME stands for a name of your choice.',

@@ -4,7 +4,7 @@ import type { Option } from '../../../formats/document.ts';
 import { mariadbName } from '../../../formats/overrides.ts';
 import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate } from '../../estate.ts';
-import { DECIMALS, INTEGERS, ONE_OF, SOME_OF } from '../../releases/mariadb-kinds.ts';
+import { DECIMALS, INTEGERS, ONE_OF, SOME_OF } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { databaseOptions } from '../../views/database-options.ts';

@@ -5,7 +5,7 @@ import { mariadbName } from '../../../formats/overrides.ts';
 import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { editDistance, isWithinEdits } from '../../../lib/nearest.ts';
 import type { HostFacts } from '../../estate.ts';
-import { CHARACTER_SETS, CHOICES, SQL_MODES, SWITCHES, WHOLE_NUMBERS } from '../../releases/mariadb-values.ts';
+import { CHARACTER_SETS, CHOICES, SQL_MODES, SWITCHES, WHOLE_NUMBERS } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { databaseOptions } from '../../views/database-options.ts';

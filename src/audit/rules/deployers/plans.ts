@@ -7,7 +7,7 @@ import { contains, overlaps, parseAddress, parseCidr } from '../../../lib/cidr.t
 import { editDistance, nearestAmong } from '../../../lib/nearest.ts';
 import type { AuditFile } from '../../estate.ts';
 import { iniOption, lastOption, listOf } from '../../estate.ts';
-import { KOLLA_SWITCHES } from '../../releases/kolla.ts';
+import { KOLLA_SWITCHES } from '../../releases/tables.ts';
 import type { Rule } from '../../rule.ts';
 import { hitsOf } from '../../views/shell-settings.ts';
 import type { Slip } from '../../views/shell-settings.ts';

@@ -3,7 +3,7 @@
 import { mariadbName } from '../../../formats/overrides.ts';
 import { flatMapped } from '../../../lib/flat-mapped.ts';
 import type { Estate, HostFacts } from '../../estate.ts';
-import { OF_OTHER_SERVERS } from '../../releases/galera.ts';
+import { OF_OTHER_SERVERS } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { databaseOptions } from '../../views/database-options.ts';

@@ -3,7 +3,7 @@
 import { parseProviderOptions } from '../../../formats/wsrep-provider-options.ts';
 import { isWithinEdits } from '../../../lib/nearest.ts';
 import type { HostFacts } from '../../estate.ts';
-import { PROVIDER_OPTIONS } from '../../releases/galera.ts';
+import { PROVIDER_OPTIONS } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { addresses, membersOf, provider } from '../../views/galera.ts';

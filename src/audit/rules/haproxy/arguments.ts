@@ -3,8 +3,8 @@
 import { expands } from '../../../formats/haproxy-cfg-read.ts';
 import { isWithinEdits, nearest } from '../../../lib/nearest.ts';
 import type { Estate } from '../../estate.ts';
-import { OF_BIND, OF_SERVER } from '../../releases/haproxy-arguments.ts';
-import type { Parameters } from '../../releases/haproxy-arguments.ts';
+import { OF_BIND, OF_SERVER } from '../../releases/tables.ts';
+import type { Parameters } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { faults, wordFaults, worded } from '../../views/haproxy-statements.ts';

@@ -4,7 +4,7 @@ import { expands, linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { rememberedFor } from '../../../lib/remembered.ts';
 import type { Estate } from '../../estate.ts';
-import { ACTIONS, BUILT_IN, FETCH_FAMILIES, MATCHES } from '../../releases/haproxy-arguments.ts';
+import { ACTIONS, BUILT_IN, FETCH_FAMILIES, MATCHES } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { isShortened } from '../../views/gaps.ts';

@@ -4,8 +4,15 @@ import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import { editDistance, nearestAmong } from '../../../lib/nearest.ts';
 import { remembered } from '../../../lib/remembered.ts';
 import type { Estate } from '../../estate.ts';
-import { FETCH_FAMILIES, MATCHES } from '../../releases/haproxy-arguments.ts';
-import { CONVERTERS, FETCHES, OF_ANSWERS, OF_REQUESTS, TCP_ACTIONS } from '../../releases/haproxy-expressions.ts';
+import {
+  CONVERTERS,
+  FETCHES,
+  FETCH_FAMILIES,
+  MATCHES,
+  OF_ANSWERS,
+  OF_REQUESTS,
+  TCP_ACTIONS,
+} from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { ownComparisons } from '../../views/haproxy-conditions.ts';

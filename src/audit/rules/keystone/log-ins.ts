@@ -1,11 +1,11 @@
 // OS: the sections with which services log in to Keystone. A line that nobody reads, or a missing project, shows only
 // when the first token is refused.
-// Sources: the declarations of options in keystonemiddleware and keystoneauth (src/audit/releases/oslo.ts)
+// Sources: the declarations of options in keystonemiddleware and keystoneauth (knowledge/options/oslo.yaml)
 import type { Option } from '../../../formats/document.ts';
 import { hasNoHeads } from '../../ini-fragments.ts';
 import type { AuditFile, Estate } from '../../estate.ts';
 import { iniOption } from '../../estate.ts';
-import { OSLO } from '../../releases/oslo.ts';
+import { OSLO } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { osloOptions } from '../../views/oslo-options.ts';

@@ -5,7 +5,7 @@ import type { YamlEntry, YamlValue } from '../../../formats/yaml-tree-read.ts';
 import { contains, parseAddress, parseCidr } from '../../../lib/cidr.ts';
 import { isWithinEdits, nearest } from '../../../lib/nearest.ts';
 import type { Estate } from '../../estate.ts';
-import { RESOURCES, RESOURCE_TYPES, TEMPLATE_VERSIONS } from '../../releases/heat-resources.ts';
+import { RESOURCES, RESOURCE_TYPES, TEMPLATE_VERSIONS } from '../../releases/tables.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { hitsOf } from '../../views/shell-settings.ts';
 import type { Slip } from '../../views/shell-settings.ts';

@@ -5,7 +5,7 @@ import { nearest } from '../../../lib/nearest.ts';
 import type { Estate } from '../../estate.ts';
 import { listOf } from '../../estate.ts';
 import { installedRelease, isBefore, vocabulariesOf } from '../../releases/openstack.ts';
-import { FORMS, UNLISTED } from '../../releases/oslo-forms.ts';
+import { FORMS, UNLISTED } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { osloOptions } from '../../views/oslo-options.ts';

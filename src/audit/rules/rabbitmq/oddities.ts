@@ -5,7 +5,7 @@ import type { ErlangTerm } from '../../../formats/erlang-terms-read.ts';
 import { isWithinEdits } from '../../../lib/nearest.ts';
 import type { Estate, HostFacts } from '../../estate.ts';
 import { iniOption } from '../../estate.ts';
-import { OTHER_SETTINGS } from '../../releases/rabbitmq-other-plugins.ts';
+import { OTHER_SETTINGS } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { pairs, settings, sound, told } from '../../views/rabbit-settings.ts';

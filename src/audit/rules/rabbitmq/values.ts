@@ -8,7 +8,7 @@ import { nearestAmong } from '../../../lib/nearest.ts';
 import { firstMatching } from '../../../lib/patterns.ts';
 import { lineOf } from '../../estate.ts';
 import type { AuditFile, Estate, HostFacts } from '../../estate.ts';
-import { PLUGIN_SETTINGS } from '../../releases/rabbitmq-plugins.ts';
+import { PLUGIN_SETTINGS } from '../../releases/tables.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';
 import { coreOptions } from '../../views/rabbit-keys.ts';

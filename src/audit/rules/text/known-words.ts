@@ -8,12 +8,11 @@ import type { Hit, Rule } from '../../rule.ts';
 import type { AuditFile, Estate } from '../../estate.ts';
 import { grouped } from '../../../lib/grouped.ts';
 import { mariadbName } from '../../../formats/overrides.ts';
-import { DATABASES, SHELL_ONLY } from '../../releases/mariadb.ts';
+import { DATABASES, HAPROXY, SHELL_ONLY } from '../../releases/tables.ts';
 import { databaseOptions } from '../../views/database-options.ts';
 import type { DatabaseOption } from '../../views/database-options.ts';
 import { coreOptions, pluginWithoutDot } from '../../views/rabbit-keys.ts';
 import { strangers } from '../../views/strangers.ts';
-import { HAPROXY } from '../../releases/haproxy.ts';
 
 /** Of nuster and HAProxy Enterprise; and the first word of a sentence between pasted lines. */
 const OF_FORKS = /^(?:nuster|module-(?:path|load)|(?:waf|modsecurity)-\S+|etc\.{0,3}|I|The|This|Here|My|And|But|When)$/;

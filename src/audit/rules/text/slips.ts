@@ -6,7 +6,7 @@ import { linesOf } from '../../../formats/haproxy-cfg-read.ts';
 import type { PlacedNode } from '../../../formats/keepalived-conf-read.ts';
 import { flatMapped } from '../../../lib/flat-mapped.ts';
 import { lineOf } from '../../estate.ts';
-import { GONE } from '../../releases/mariadb.ts';
+import { GONE } from '../../releases/tables.ts';
 import type { AuditFile, Estate, HostFacts } from '../../estate.ts';
 import { hit } from '../../rule.ts';
 import type { Hit, Rule } from '../../rule.ts';

@@ -1,0 +1,101 @@
+# What values the options of the database server take, from `mariadbd --verbose --help` of MariaDB 10.11. Options that
+# take a fraction or a word in some server are left out; lists of words have those of MySQL 8.0 too.
+
+lists:
+  whole-numbers: >-
+    analyze_max_length aria_pagecache_buffer_size aria_pagecache_division_limit aria_pagecache_file_hash_size
+    aria_sort_buffer_size back_log binlog_cache_size binlog_file_cache_size binlog_row_event_max_size
+    binlog_stmt_cache_size bulk_insert_buffer_size column_compression_zlib_level connect_timeout
+    deadlock_search_depth_long deadlock_search_depth_short deadlock_timeout_long deadlock_timeout_short
+    default_password_lifetime default_week_format delayed_insert_limit delayed_insert_timeout delayed_queue_size
+    div_precision_increment eq_range_index_dive_limit expensive_subquery_limit extra_max_connections extra_port
+    flush_time ft_max_word_len ft_min_word_len ft_query_expansion_limit group_concat_max_len gtid_cleanup_batch_size
+    gtid_domain_id histogram_size host_cache_size idle_readonly_transaction_timeout idle_transaction_timeout
+    idle_write_transaction_timeout innodb_autoextend_increment innodb_autoinc_lock_mode innodb_buf_dump_status_frequency
+    innodb_buffer_pool_chunk_size innodb_buffer_pool_instances innodb_buffer_pool_size innodb_buffer_pool_size_auto_min
+    innodb_buffer_pool_size_max innodb_change_buffer_max_size innodb_compression_level innodb_default_encryption_key_id
+    innodb_defragment_fill_factor_n_recs innodb_defragment_frequency innodb_defragment_n_pages
+    innodb_defragment_stats_accuracy innodb_encryption_rotate_key_age innodb_encryption_rotation_iops
+    innodb_encryption_threads innodb_fill_factor innodb_flushing_avg_loops innodb_force_recovery innodb_io_capacity
+    innodb_io_capacity_max innodb_lock_wait_timeout innodb_log_buffer_size innodb_log_file_size
+    innodb_log_files_in_group innodb_log_write_ahead_size innodb_lru_scan_depth innodb_old_blocks_time
+    innodb_online_alter_log_max_size innodb_open_files innodb_read_io_threads innodb_sort_buffer_size
+    innodb_sync_spin_loops innodb_thread_concurrency innodb_undo_tablespaces innodb_write_io_threads interactive_timeout
+    join_buffer_size join_buffer_space_limit join_cache_level key_buffer_size key_cache_block_size
+    key_cache_division_limit key_cache_file_hash_size key_cache_segments lock_wait_timeout log_slow_max_warnings
+    log_slow_min_examined_row_limit log_slow_rate_limit log_tc_size master_retry_count max_allowed_packet
+    max_binlog_cache_size max_binlog_size max_binlog_stmt_cache_size max_connect_errors max_connections
+    max_delayed_threads max_digest_length max_error_count max_heap_table_size max_join_size max_length_for_sort_data
+    max_password_errors max_prepared_stmt_count max_relay_log_size max_rowid_filter_size max_seeks_for_key
+    max_session_mem_used max_sort_length max_tmp_tables max_user_connections max_write_lock_count
+    metadata_locks_cache_size metadata_locks_hash_instances min_examined_row_limit mrr_buffer_size myisam_block_size
+    myisam_data_pointer_size myisam_max_sort_file_size myisam_mmap_size myisam_repair_threads myisam_sort_buffer_size
+    net_buffer_length net_read_timeout net_retry_count net_write_timeout open_files_limit port port_open_timeout
+    preload_buffer_size profiling_history_size progress_report_time query_alloc_block_size query_cache_limit
+    query_cache_min_res_unit query_cache_size query_prealloc_size range_alloc_block_size read_binlog_speed_limit
+    read_buffer_size read_rnd_buffer_size relay_log_space_limit report_port rowid_merge_buff_size
+    rpl_semi_sync_master_timeout rpl_semi_sync_master_trace_level rpl_semi_sync_slave_trace_level server_id
+    slave_domain_parallel_threads slave_max_allowed_packet slave_parallel_max_queued slave_parallel_threads
+    slave_parallel_workers slave_transaction_retries slave_transaction_retry_interval slow_launch_time sort_buffer_size
+    stored_program_cache sync_binlog sync_master_info sync_relay_log sync_relay_log_info table_cache
+    table_definition_cache table_open_cache table_open_cache_instances tcp_keepalive_interval tcp_keepalive_probes
+    tcp_keepalive_time thread_cache_size thread_pool_idle_timeout thread_pool_max_threads thread_pool_oversubscribe
+    thread_pool_prio_kickup_timer thread_pool_size thread_pool_stall_limit thread_stack tmp_disk_table_size
+    tmp_memory_table_size tmp_table_size transaction_alloc_block_size transaction_prealloc_size wait_timeout
+    wsrep_applier_threads wsrep_gtid_domain_id wsrep_ignore_apply_errors wsrep_max_ws_rows wsrep_max_ws_size
+    wsrep_mysql_replication_bundle wsrep_retry_autocommit wsrep_slave_threads wsrep_trx_fragment_size
+  switches: >-
+    allow_suspicious_udfs autocommit automatic_sp_privileges big_tables binlog_alter_two_phase
+    binlog_annotate_row_events binlog_direct_non_transactional_updates binlog_optimize_thread_scheduling
+    character_set_client_handshake column_compression_zlib_wrap console core_file disconnect_on_expired_password
+    encrypt_binlog encrypt_tmp_disk_tables encrypt_tmp_files explicit_defaults_for_timestamp external_locking flashback
+    flush general_log getopt_prefix_matching gtid_ignore_duplicates gtid_strict_mode ignore_builtin_innodb
+    innodb_adaptive_flushing innodb_adaptive_hash_index innodb_alter_copy_bulk innodb_buffer_pool_dump_at_shutdown
+    innodb_buffer_pool_dump_now innodb_buffer_pool_in_core_dump innodb_buffer_pool_load_abort
+    innodb_buffer_pool_load_at_startup innodb_buffer_pool_load_now innodb_cmp_per_index_enabled
+    innodb_compression_default innodb_deadlock_detect innodb_defragment innodb_disable_sort_file_cache
+    innodb_doublewrite innodb_encrypt_log innodb_encrypt_temporary_tables innodb_file_per_table innodb_flush_sync
+    innodb_force_primary_key innodb_immediate_scrub_data_uncompressed innodb_log_checkpoint_now
+    innodb_log_file_buffering innodb_log_file_mmap innodb_numa_interleave innodb_optimize_fulltext_only
+    innodb_prefix_index_cluster_optimization innodb_print_all_deadlocks innodb_random_read_ahead innodb_read_only
+    innodb_read_only_compressed innodb_rollback_on_timeout innodb_snapshot_isolation innodb_stats_auto_recalc
+    innodb_stats_include_delete_marked innodb_stats_on_metadata innodb_stats_persistent innodb_stats_traditional
+    innodb_status_file innodb_status_output innodb_status_output_locks innodb_strict_mode innodb_table_locks
+    innodb_undo_log_truncate innodb_use_atomic_writes innodb_use_native_aio keep_files_on_create large_files_support
+    large_pages local_infile log_bin_compress log_bin_trust_function_creators log_queries_not_using_indexes
+    log_short_format log_slave_updates log_slow_admin_statements log_slow_query log_slow_slave_statements
+    low_priority_updates lower_case_file_system master_verify_checksum memlock myisam_use_mmap mysql56_temporal_format
+    old old_passwords old_style_user_limits performance_schema query_cache_strip_comments query_cache_wlock_invalidate
+    read_only relay_log_purge relay_log_recovery replicate_annotate_row_events replicate_same_server_id
+    require_secure_transport rpl_semi_sync_master_enabled rpl_semi_sync_master_wait_no_slave
+    rpl_semi_sync_slave_delay_master rpl_semi_sync_slave_enabled safe_user_create secure_auth session_track_schema
+    session_track_state_change show_slave_auth_info silent_startup skip_grant_tables skip_name_resolve skip_networking
+    skip_show_database skip_slave_start slave_compressed_protocol slave_sql_verify_checksum slow_query_log
+    sql_safe_updates ssl standard_compliant_cte strict_password_validation symbolic_links sync_frm sysdate_is_now
+    system_versioning_insert_history tcp_nodelay temp_pool thread_pool_dedicated_listener thread_pool_exact_stats
+    transaction_read_only userstat wsrep_auto_increment_control wsrep_causal_reads wsrep_certify_nonpk
+    wsrep_convert_lock_to_trx wsrep_desync wsrep_dirty_reads wsrep_drupal_282555_workaround wsrep_gtid_mode
+    wsrep_load_data_splitting wsrep_log_conflicts wsrep_new_cluster wsrep_on wsrep_recover wsrep_restart_slave
+    wsrep_slave_fk_checks wsrep_slave_uk_checks wsrep_sst_donor_rejects_queries
+  sql-modes: >-
+    ALL ALLOW_INVALID_DATES ANSI ANSI_QUOTES DB2 EMPTY_STRING_IS_NULL ERROR_FOR_DIVISION_BY_ZERO HIGH_NOT_PRECEDENCE
+    IGNORE_BAD_TABLE_OPTIONS IGNORE_SPACE MAXDB MSSQL MYSQL323 MYSQL40 NO_AUTO_CREATE_USER NO_AUTO_VALUE_ON_ZERO
+    NO_BACKSLASH_ESCAPES NO_DIR_IN_CREATE NO_ENGINE_SUBSTITUTION NO_FIELD_OPTIONS NO_KEY_OPTIONS NO_TABLE_OPTIONS
+    NO_UNSIGNED_SUBTRACTION NO_ZERO_DATE NO_ZERO_IN_DATE ONLY_FULL_GROUP_BY ORACLE PAD_CHAR_TO_FULL_LENGTH
+    PIPES_AS_CONCAT POSTGRESQL REAL_AS_FLOAT SIMULTANEOUS_ASSIGNMENT STRICT_ALL_TABLES STRICT_TRANS_TABLES
+    TIME_ROUND_FRACTIONAL TIME_TRUNCATE_FRACTIONAL TRADITIONAL
+  character-sets: >-
+    armscii8 ascii big5 binary cp1250 cp1251 cp1256 cp1257 cp850 cp852 cp866 cp932 dec8 eucjpms euckr gb18030 gb2312 gbk
+    geostd8 greek hebrew hp8 keybcs2 koi8r koi8u latin1 latin2 latin5 latin7 macce macroman sjis swe7 tis620 ucs2 ujis
+    utf16 utf16le utf32 utf8 utf8mb3 utf8mb4
+maps:
+  # One of these, the beginning of one, or its number.
+  choices:
+    innodb_flush_method: >-
+      fsync fdatasync O_DSYNC littlesync nosync O_DIRECT O_DIRECT_NO_FSYNC ALL_O_DIRECT unbuffered async_unbuffered
+      normal
+    event_scheduler: OFF ON DISABLED ORIGINAL TRUE FALSE
+    query_cache_type: OFF ON DEMAND
+    thread_handling: one-thread-per-connection no-threads pool-of-threads loaded-dynamically
+    transaction_isolation: READ-UNCOMMITTED READ-COMMITTED REPEATABLE-READ SERIALIZABLE
+    wsrep_osu_method: TOI RSU NBO

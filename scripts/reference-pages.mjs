@@ -1,0 +1,34 @@
+// Writes a page for each rule of `audit` and each signature of `doctor`, and their indexes. `npm pack` runs it; the
+// pages are not tracked. They have the text of `--explain`.
+//   node scripts/reference-pages.mjs
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build } from 'rolldown';
+
+import { compileKnowledge } from './knowledge/compile.mjs';
+
+const ROOT = resolve(import.meta.dirname, '..');
+
+await compileKnowledge();
+const { SIGNATURES } = await import('#knowledge/signatures');
+const { RULE_FAMILIES } = await load('src/audit/rules/registry.gen.ts');
+const { rulePage, rulesIndex } = await load('src/audit/rule-page.ts');
+const { signaturePage, signaturesIndex } = await load('src/doctor/signature-page.ts');
+write('rules', RULE_FAMILIES.flat(), { page: rulePage, index: rulesIndex });
+write('signatures', SIGNATURES, { page: signaturePage, index: signaturesIndex });
+
+/** Node 20 does not import TypeScript. */
+async function load(input) {
+  const file = join(ROOT, 'build/reference-pages', `${input}.mjs`);
+  await build({ cwd: ROOT, input, platform: 'node', output: { file } });
+  return import(pathToFileURL(file).href);
+}
+
+function write(name, entries, { page, index }) {
+  const folder = join(ROOT, 'docs/reference', name);
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  for (const entry of entries) writeFileSync(join(folder, `${entry.id}.md`), page(entry));
+  writeFileSync(join(folder, 'README.md'), index(entries.toSorted((a, b) => (a.id < b.id ? -1 : 1))));
+}

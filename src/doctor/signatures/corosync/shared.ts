@@ -1,3 +1,0 @@
-// What signatures of several files here have in common.
-
-export const ALONE = 'This host forms a cluster of its own without quorum: nothing runs on it.';
