@@ -53,6 +53,11 @@ describe('the package', () => {
     expect(packed.filter((path) => SECRETS.includes(path) || path.includes('.hastack'))).toEqual([]);
   });
 
+  it('has the pages of rules and signatures, which are not tracked', () => {
+    const pages = ['rules/README', 'rules/DB12', 'signatures/README', 'signatures/galera.non-primary'];
+    expect(packed).toEqual(expect.arrayContaining(pages.map((page) => `docs/reference/${page}.md`)));
+  });
+
   it('has every example', () => {
     const examples = run('git', ['ls-files', 'examples']).trim().split('\n');
     expect(examples.length).toBeGreaterThan(5);
@@ -88,6 +93,11 @@ function runsFrom(name: string, source: string): void {
   expect(hastack('check', spec)).toMatchObject({ status: 0, stderr: '' });
   expect(hastack('simulate', spec).stdout).toContain('Single points of failure');
   expect(hastack('audit', '--spec', spec)).toMatchObject({ status: 0, stderr: '' });
+  writeFileSync(join(elsewhere, 'my.cnf'), '[mysqld]\nmax_conections = 100\n');
+  expect(hastack('audit', 'my.cnf').stdout).toContain('max_connections');
+  writeFileSync(join(elsewhere, 'db.log'), '2026-11-21 12:03:04 0 [ERROR] WSREP: failed to reach primary view\n');
+  expect(hastack('doctor', 'db.log').stdout).toContain('galera.no-primary-view');
+  expect(hastack('doctor', '--explain', 'galera.no-primary-view')).toMatchObject({ status: 0, stderr: '' });
   // As far as it goes without making anything: this machine is asked for the programs of the lab, and has none.
   const program = join(prefix, 'node_modules/hastack/dist/main.js');
   const rehearsal = spawnSync(process.execPath, [program, 'rehearse', '--state', join(root, 'state'), spec], {
