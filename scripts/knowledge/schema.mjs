@@ -20,6 +20,14 @@ const pattern = z.string().transform((written, context) => {
   return z.NEVER;
 });
 
+/** The mark becomes part of the step, so no output can print the command without it. Its form: src/model/remedy.ts. */
+const step = z
+  .union(
+    [text, z.strictObject({ destructive: text, do: text })],
+    'write a step as text (quoted if it has a colon), or with the keys `destructive` and `do`',
+  )
+  .transform((each) => (typeof each === 'string' ? each : `[DESTRUCTIVE: ${each.destructive}] ${each.do}`));
+
 /** Before `defaults`, `extends` and references are resolved. */
 export const SIGNATURE_FILE = z.strictObject({
   shared: z.record(name, z.union([text, z.array(z.unknown())])).default({}),
@@ -40,7 +48,8 @@ export const SIGNATURE = z
     says: z.string(),
     symptom: text,
     meaning: text,
-    now: texts,
+    now: z.array(step).min(1),
+    tested: text.optional(),
     prevent: text,
     source: z.string(),
     hastack: text.optional(),

@@ -24,15 +24,22 @@ export function compileSignatures(sources) {
 
 function sharedValues(files) {
   const values = {};
+  const places = new Map();
   for (const { source, shared } of files) {
     for (const [key, value] of Object.entries(shared)) {
       const name = `${basename(dirname(source.path))}.${key}`;
       const place = { source, keys: ['shared', key] };
       if (name in values) throw errorAt(place, `${name} is declared twice; rename one`);
-      values[name] = expanded(value, values, place);
+      values[name] = value;
+      places.set(name, place);
     }
   }
-  return values;
+  // Texts first, in the order of their declaration: lists of steps may use texts of any file.
+  const isList = ([name]) => Number(Array.isArray(values[name]));
+  const done = {};
+  for (const [name, place] of [...places].toSorted((a, b) => isList(a) - isList(b)))
+    done[name] = expanded(values[name], done, place);
+  return done;
 }
 
 function entriesById(files) {
@@ -48,14 +55,14 @@ function entriesById(files) {
   return entries;
 }
 
-/** Samples are literal: they are neither expanded nor inherited. */
+/** Samples are literal: they are neither expanded nor inherited. Nor is `tested` inherited. */
 function resolved({ place, fields }, entries, shared) {
   const { extends: baseId, matches, nearMisses, ...own } = fields;
   if (baseId === undefined) return { ...expanded(own, shared, place), matches, nearMisses };
   const entry = entries.get(baseId);
   if (entry === undefined || 'extends' in entry.fields)
     throw errorAt(below(place, 'extends'), 'name a signature that exists and extends no other');
-  const base = resolved(entry, entries, shared);
+  const { tested: _, ...base } = resolved(entry, entries, shared);
   const values = { ...shared, 'base.pattern': validated(SIGNATURE, base, entry.place).pattern.source };
   return { ...base, ...expanded(own, values, place), matches, nearMisses };
 }

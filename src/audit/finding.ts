@@ -3,6 +3,7 @@ import { sha256Hex } from '../lib/hash.ts';
 import { masked } from '../lib/mask.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding, Severity } from '../model/finding.ts';
+import { UNTESTED, destructiveMark } from '../model/remedy.ts';
 import { lineOf } from './estate.ts';
 import type { AuditFile, Estate } from './estate.ts';
 import type { Effect, Hit, Patch, Rule } from './rule.ts';
@@ -10,7 +11,9 @@ import type { Effect, Hit, Patch, Rule } from './rule.ts';
 export interface AuditFinding extends Finding {
   readonly effect: Effect;
   readonly title: string;
-  /** The exact lines to write; `remediation` starts with them. */
+  /** What the remediation puts at risk. */
+  readonly destructive?: string;
+  /** The exact lines to write; `remediation` starts with them, after the mark of a destructive one. */
   readonly write?: string;
   readonly patch?: Patch;
   /** Stays the same when lines move: what baselines are made of. */
@@ -33,6 +36,8 @@ export class RuleFinding implements AuditFinding {
   readonly title: string;
   readonly at: Position;
   readonly remediation: string;
+  readonly remedyStatus: string = UNTESTED;
+  declare readonly destructive?: string;
   declare readonly host?: string;
   declare readonly write?: string;
   declare readonly patch?: Patch;
@@ -48,7 +53,8 @@ export class RuleFinding implements AuditFinding {
     this.title = rule.title;
     this.#unmasked = message;
     this.at = file?.within === undefined ? at : { ...at, file: file.within };
-    this.remediation = remediationOf(rule, write);
+    this.remediation = destructiveMark(rule) + remediationOf(rule, write);
+    if (rule.destructive !== undefined) this.destructive = rule.destructive;
     this.#file = file;
     if (host !== undefined) this.host = host;
     if (write !== undefined) this.write = write;

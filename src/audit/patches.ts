@@ -1,5 +1,6 @@
 // The patches of findings as one unified diff, for `patch -p0` or `git apply --unidiff-zero -p0`.
 // Without lines of context, since those may hold passwords. Only printed; nothing here writes a file. Pure.
+import { UNTESTED, destructiveMark } from '../model/remedy.ts';
 import type { AuditFinding } from './finding.ts';
 import type { Patch } from './rule.ts';
 
@@ -29,7 +30,9 @@ export function applyPatch(findings: readonly AuditFinding[]): string {
   if (patches.length === 0)
     return 'no finding can be mended by a patch: hastack audit without --fix says what to write';
   const how = patches.some(({ file }) => file.startsWith('/')) ? 'patch -p1 -d /' : 'patch -p0';
-  return `${patches.length} of ${findings.length} findings can be mended by this patch; to apply it: | ${how}`;
+  const risky = findings.filter(({ patch, destructive }) => patch !== undefined && destructive !== undefined);
+  const marks = new Set(risky.map((each) => `${destructiveMark(each)}see hastack audit --explain ${each.rule}\n`));
+  return `${[...marks].join('')}The patch is ${UNTESTED}.\n${patches.length} of ${findings.length} findings can be mended by this patch; to apply it: | ${how}`;
 }
 
 /**

@@ -1,4 +1,5 @@
 // What a rule says about itself: for `--explain` and for its page in docs/reference/rules. Pure.
+import { UNTESTED, destructiveMark } from '../model/remedy.ts';
 import { EFFECTS, severityOf } from './rule.ts';
 import type { Rule } from './rule.ts';
 
@@ -13,7 +14,9 @@ export function rulePage(rule: Rule): string {
     ...(rule.needsCluster === true ? ['At most a warning where nothing in the files shows a cluster.', ''] : []),
     '## What to write',
     '',
-    rule.remediation,
+    `${destructiveMark(rule)}${rule.remediation}`,
+    '',
+    `Remedy: ${UNTESTED}.`,
     '',
     '## Source',
     '',

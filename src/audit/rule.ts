@@ -56,6 +56,8 @@ export interface Rule {
   /** What happens and who notices: a sentence that stands alone. */
   readonly explanation: string;
   readonly remediation: string;
+  /** What following the remediation puts at risk. Printed before it. */
+  readonly destructive?: string;
   /** Manual page, upstream document or measurement; absent: only judgement, so it ships as info. */
   readonly source?: string;
   /** Versions it holds for: `RabbitMQ < 4.3`. */

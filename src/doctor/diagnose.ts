@@ -3,6 +3,7 @@
 import { listed } from '../lib/text.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding, FindingReport } from '../model/finding.ts';
+import { remedyStatus } from '../model/remedy.ts';
 import { withEndings } from './endings.ts';
 import type { History } from './endings.ts';
 import { joined, severityOf } from './episodes.ts';
@@ -22,6 +23,7 @@ import { doubtedZones } from './zones.ts';
 import { sentence } from './sentence.ts';
 
 export interface DoctorFinding extends Finding {
+  readonly remedyStatus: string;
   readonly title: string;
   readonly meaning: string;
   readonly incident: number;
@@ -201,7 +203,12 @@ function findingOf(incident: Incident, first: Episode, episodes: readonly Episod
     message: `${sentence(first)}${where}${count === 1 ? '' : ` (${count} lines)`}`,
     at: line === undefined ? { file: '' } : { file: line.file, line: line.line },
     ...(first.host === undefined ? {} : { host: first.host }),
-    remediation: [...signature.now, `So that it does not come back: ${signature.prevent}`].join('\n'),
+    remediation: [
+      ...signature.now,
+      `So that it does not come back: ${signature.prevent}`,
+      `Remedy: ${remedyStatus(signature)}`,
+    ].join('\n'),
+    remedyStatus: remedyStatus(signature),
     source: signature.source,
     title: signature.title,
     meaning: signature.meaning,

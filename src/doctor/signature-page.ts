@@ -1,4 +1,5 @@
 // What a signature says about itself: for `--explain` and for its page in docs/reference/signatures. Pure.
+import { remedyStatus } from '../model/remedy.ts';
 import { LAYERS } from './signature.ts';
 import type { Signature } from './signature.ts';
 
@@ -22,6 +23,8 @@ export function signaturePage(signature: Signature): string {
     signature.meaning,
     '',
     '## What to do now',
+    '',
+    `Remedy: ${remedyStatus(signature)}.`,
     '',
     ...signature.now.map((step, index) => `${index + 1}. ${step}`),
     '',

@@ -1,4 +1,5 @@
-// What a signature is: one error that operators meet, how it looks in a log, and what to do about it. Data only.
+// What a signature is: one error that operators meet, how it looks in a log, and what to do about it.
+// Signatures are written in knowledge/signatures; scripts/knowledge/schema.mjs validates these fields.
 import type { Severity } from '../model/finding.ts';
 
 /** Where a fault sits, the deepest first: what is deeper causes what is above it. */
@@ -45,8 +46,10 @@ export interface Signature {
   /** What users of the cloud see. */
   readonly symptom: string;
   readonly meaning: string;
-  /** What to do now, one step each, with exact commands. */
+  /** What to do now, one step each, with exact commands. A destructive step begins with its mark: print it whole. */
   readonly now: readonly string[];
+  /** Which steps were run on a real service, and the test that shows it. Absent: the remedy is untested. */
+  readonly tested?: string;
   /** What to change so that it does not happen again. */
   readonly prevent: string;
   /** Upstream source or document in which it was looked up, or what was measured. */

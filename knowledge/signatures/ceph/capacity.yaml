@@ -107,7 +107,8 @@ signatures:
     now:
       - '`ceph osd df`; with the OSD stopped: `ceph-bluestore-tool free-score --path /var/lib/ceph/osd/ceph-N`'
       - 'Give it room: `lvextend -L +10G VG/LV`, then `ceph-bluestore-tool bluefs-bdev-expand --path /var/lib/ceph/osd/ceph-N`'
-      - 'Make the OSD anew only when `ceph osd safe-to-destroy N` agrees: that destroys its data'
+      - destructive: <<risk.osd>>
+        do: 'Make the OSD anew only when `ceph osd safe-to-destroy N` agrees: that destroys its data'
     prevent: Keep every OSD under 80 %; never raise the full ratio to the last percent.
     source: 'Ceph 16.2.15: messages in ceph-osd'
     matches:

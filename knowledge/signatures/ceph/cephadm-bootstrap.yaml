@@ -34,7 +34,8 @@ signatures:
     symptom: The command is refused; nothing has changed.
     meaning: '`--fsid` is missing; or /etc/ceph/ceph.conf is of an earlier cluster on this host.'
     now:
-      - '`cephadm ls | grep fsid`; `grep fsid /etc/ceph/ceph.conf`; name the one that is meant. `rm-cluster` destroys it'
+      - destructive: <<risk.cluster>>
+        do: '`cephadm ls | grep fsid`; `grep fsid /etc/ceph/ceph.conf`; name the one that is meant. `rm-cluster` destroys it'
     prevent: Clear /etc/ceph before a new bootstrap.
     source: 'Ceph: src/cephadm/cephadm.py'
     matches:
@@ -54,7 +55,8 @@ signatures:
     meaning: Each bootstrap makes a new cluster. One that failed left its files, its directory in /var/lib/ceph, and perhaps a running monitor.
     now:
       - '`cephadm ls`; `ls /var/lib/ceph`; name the right one with `--fsid`'
-      - 'A cluster that holds nothing: `cephadm rm-cluster --force --fsid FSID` destroys it on this host'
+      - destructive: <<risk.cluster>>
+        do: 'A cluster that holds nothing: `cephadm rm-cluster --force --fsid FSID` destroys it on this host'
     prevent: Remove a failed bootstrap before the next.
     source: 'Ceph: src/cephadm/cephadm.py'
     matches:
@@ -150,7 +152,8 @@ signatures:
     meaning: It adopts daemons from packages, by their name, on their own host, with `fsid` in /etc/ceph/ceph.conf. OSDs must be BlueStore.
     now:
       - '`cephadm ls`: "legacy" are those still to adopt; take the name from there'
-      - 'FileStore: make the OSD anew, which erases it. One at a time, and only after `ceph osd safe-to-destroy ID` agrees'
+      - destructive: <<risk.osd>>
+        do: 'FileStore: make the OSD anew, which erases it. One at a time, and only after `ceph osd safe-to-destroy ID` agrees'
     prevent: Move to BlueStore before the change to cephadm.
     source: 'Ceph 16.2: cephadm'
     matches:

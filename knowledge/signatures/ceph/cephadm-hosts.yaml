@@ -130,7 +130,8 @@ signatures:
     meaning: A host is removed only when it has no daemons. Its name must be written as it was added, short or with its domain.
     now:
       - '`ceph orch host ls`; `ceph orch host drain HOST`, wait until `ceph orch ps HOST` is empty'
-      - 'It is dead for good: `ceph orch host rm HOST --offline --force` gives up its OSDs'
+      - destructive: <<risk.osd>>
+        do: 'It is dead for good: `ceph orch host rm HOST --offline --force` gives up its OSDs'
     prevent: Drain a host before it is switched off.
     source: 'Ceph: src/pybind/mgr/cephadm/module.py'
     matches:
@@ -149,7 +150,8 @@ signatures:
     meaning: A host that does not answer by SSH cannot be drained.
     now:
       - 'If it can come back: `ceph cephadm check-host HOST`, then `ceph orch host drain HOST`'
-      - 'Gone for good: `ceph orch host rm HOST --offline --force`. This purges its OSDs, and data that only they have is lost: run it only after all groups are active+clean without this host'
+      - destructive: <<risk.osd>>
+        do: 'Gone for good: `ceph orch host rm HOST --offline --force`. This purges its OSDs, and data that only they have is lost: run it only after all groups are active+clean without this host'
     prevent: Drain a host before it is switched off.
     source: 'Ceph 16.2: mgr/cephadm/module.py'
     matches:

@@ -172,8 +172,10 @@ signatures:
     symptom: The command is refused; nothing has changed.
     meaning: It guards disks, OSDs and monitors. Removing the service of OSDs leaves the OSDs themselves running.
     now:
-      - 'An OSD: `ceph orch osd rm N` moves its data away first. Monitors and managers: change their placement'
-      - Add `--force` only when `ceph osd safe-to-destroy N` or `ceph mon ok-to-rm NAME` agrees, and the disk is the one that you mean
+      - destructive: <<risk.osd>>
+        do: 'An OSD: `ceph orch osd rm N` moves its data away first. Monitors and managers: change their placement'
+      - destructive: <<risk.osd>>
+        do: Add `--force` only when `ceph osd safe-to-destroy N` or `ceph mon ok-to-rm NAME` agrees, and the disk is the one that you mean
     prevent: Remove through the orchestrator, one at a time.
     source: 'Ceph: src/pybind/mgr/orchestrator/module.py, src/cephadm/cephadm.py'
     matches:
@@ -192,7 +194,9 @@ signatures:
     symptom: One of the two is listed as failed.
     meaning: A disk was moved, or the number was given out again, and the directory of the old daemon is left.
     now:
-      - '`ceph osd find N` names the true host; on the other one `cephadm rm-daemon --name osd.N --fsid FSID --force`'
+      - '`ceph osd find N` names the current host. On the other host, confirm with `cephadm ls` that osd.N is stopped, and with `cephadm ceph-volume lvm list` that no disk there belongs to it'
+      - destructive: <<risk.records>>
+        do: 'Only then, on that other host: copy /var/lib/ceph/FSID/osd.N, and run `cephadm rm-daemon --name osd.N --fsid FSID --force`'
     prevent: Remove OSDs with `ceph orch osd rm`.
     source: 'Ceph: src/pybind/mgr/cephadm/serve.py'
     matches:

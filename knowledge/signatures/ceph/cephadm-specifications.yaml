@@ -110,7 +110,8 @@ signatures:
     meaning: It takes HOST:DEVICE, and knows whole disks and logical volumes from its last scan.
     now:
       - '`ceph orch device ls HOST --refresh`; `ceph orch daemon add osd HOST:/dev/DISK` writes over that disk'
-      - 'Not in the list: partitions and loop devices are often left out. Make a logical volume on it, which overwrites it, and give `HOST:GROUP/VOLUME`'
+      - destructive: <<risk.disk>>
+        do: 'Not in the list: partitions and loop devices are often left out. Make a logical volume on it, which overwrites it, and give `HOST:GROUP/VOLUME`'
     prevent: Take the names from that list.
     source: 'Ceph 16.2: mgr/cephadm/module.py; Ceph 18.2: mgr/orchestrator/module.py'
     matches:

@@ -98,7 +98,8 @@ signatures:
     symptom: The mount answers "Permission denied" or hangs; what it had not written is lost.
     meaning: 'The client was silent for five minutes (network, suspended, out of memory) and is on the blocklist. A session that is rejected at the mount: the key has no right to that path.'
     now:
-      - '`umount -f` and mount again; what the client had not written yet is lost. `ceph osd blocklist ls` shows it'
+      - destructive: <<risk.memory>>
+        do: '`umount -f` and mount again; what the client had not written yet is lost. `ceph osd blocklist ls` shows it'
     prevent: The mount option `recover_session=clean`.
     source: 'Ceph manual: Ceph file system client eviction; src/mds/Server.cc'
     matches:
@@ -135,7 +136,8 @@ signatures:
     symptom: The MDS uses more and more memory.
     meaning: The client hangs, or is old.
     now:
-      - '`ceph health detail` names it; mount it again. Evicting it loses what it has not written yet'
+      - destructive: <<risk.memory>>
+        do: '`ceph health detail` names it; mount it again. Evicting it loses what it has not written yet'
     prevent: Recent kernels on clients.
     source: 'Ceph 16.2: messages of ceph-mds'
     matches:
@@ -155,7 +157,8 @@ signatures:
     now:
       - '`ceph health detail` names the client; `ceph tell mds.NAME client ls` its host and `num_caps`'
       - On that host end the job, or mount again
-      - 'Last: `ceph tell mds.NAME client evict id=ID`; what it has not written yet is lost'
+      - destructive: <<risk.memory>>
+        do: 'Last: `ceph tell mds.NAME client evict id=ID`; what it has not written yet is lost'
     prevent: Recent kernels on clients; keep updatedb off CephFS.
     source: 'Ceph 16.2.15: messages in ceph-mds and ceph-mon'
     matches:

@@ -82,7 +82,8 @@ signatures:
     meaning: A new file system needs empty pools of its own. A pool of a file system is deleted only after that. Commands want the name of the file system, not of a pool.
     now:
       - '`ceph fs ls`; a new one with its pools: `ceph fs volume create NAME`'
-      - 'To give it up with all its files: `ceph fs fail NAME`, `ceph fs rm NAME --yes-i-really-mean-it`'
+      - destructive: <<risk.deletion>>
+        do: 'To give it up with all its files: `ceph fs fail NAME`, `ceph fs rm NAME --yes-i-really-mean-it`'
     prevent: One use for each pool.
     source: measured with Ceph 18.2
     matches:
@@ -100,7 +101,8 @@ signatures:
     symptom: It is not removed or reset.
     meaning: Ceph does this only to a file system that was taken down.
     now:
-      - 'Only if its files are no longer needed, for all clients lose them: `ceph fs fail FS`, then the command again. To mend a file system, ask before using `reset`'
+      - destructive: <<risk.deletion>>
+        do: 'Only if its files are no longer needed, for all clients lose them: `ceph fs fail FS`, then the command again. To mend a file system, ask before using `reset`'
     prevent: Unmount the clients and copy the data first.
     source: 'Ceph 18.2: messages of ceph-mon'
     matches:

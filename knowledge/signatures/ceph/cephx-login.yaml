@@ -57,7 +57,7 @@ signatures:
       - '"cap … does not match": only the rights differ. `ceph auth get NAME`, then `ceph auth caps NAME …` with all of them: it replaces the old ones'
       - 'The key differs and is still in use: `ceph auth get NAME -o KEYRING` brings its key here'
       - 'The old one is gone for good: save the output of `ceph auth get NAME`, then `ceph auth del NAME` and make it again. Whoever still uses the old key is locked out'
-    prevent: '`ceph osd purge ID --yes-i-really-mean-it` when a disk is taken out: it removes the key too.'
+    prevent: When an OSD is retired, remove its key too.
     source: 'Ceph: src/mon/AuthMonitor.cc; manual: User management'
     matches:
       - '2026-11-21T12:03:04.123456789Z Error EINVAL: entity osd.0 exists but key does not match'

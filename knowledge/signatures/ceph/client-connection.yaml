@@ -141,7 +141,8 @@ signatures:
     meaning: It did not answer for a while (network, a stalled host) and another client took over its lock; or it is a manager that was replaced; or its host was fenced.
     now:
       - '`ceph osd blocklist ls` (before Pacific: blacklist)'
-      - 'Restart the process. `ceph osd blocklist rm ADDRESS` only when no other host has taken over its images: two writers destroy them'
+      - destructive: <<risk.split-brain>>
+        do: 'Restart the process. `ceph osd blocklist rm ADDRESS` only when no other host has taken over its images: two writers destroy them'
     prevent: 'Find out why it was silent: the network, or swapping.'
     source: 'Ceph 16.2.15: messages in the Python modules rbd and rados'
     matches:

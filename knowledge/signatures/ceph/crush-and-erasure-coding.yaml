@@ -117,7 +117,7 @@ signatures:
     meaning: It was removed with `ceph osd rm` alone.
     now:
       - '`ceph osd crush remove osd.ID`; `ceph auth del osd.ID`. Some data moves'
-    prevent: '`ceph osd purge` does all steps.'
+    prevent: Retire an OSD completely, with its CRUSH entry, key and id.
     source: 'Ceph 18.2: messages of ceph-osd; Ceph 16.2: messages of ceph-fuse'
     matches:
       - '2026-11-21T12:03:04.123456789Z [WRN] OSD_ORPHAN: 1 osds exist in the crush map but not in the osdmap'

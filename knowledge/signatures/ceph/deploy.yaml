@@ -16,7 +16,8 @@ signatures:
     symptom: The installation stops.
     meaning: 'It works in the directory in which `ceph-deploy new` ran, and does not overwrite a ceph.conf that differs. Keys are missing when the monitors have no quorum: the name is not that of `hostname -s`, `public_network` is missing, port 6789 is closed, or an earlier attempt left its store.'
     now:
-      - 'In that directory: `ceph-deploy --overwrite-conf config push HOST`; that drops what was changed in ceph.conf there'
+      - destructive: <<risk.records>>
+        do: 'In that directory: `ceph-deploy --overwrite-conf config push HOST`; that drops what was changed in ceph.conf there'
       - '`ceph daemon mon.$(hostname -s) mon_status`; with quorum `ceph-deploy gatherkeys MONITOR`'
     prevent: Change ceph.conf in that directory only.
     source: 'ceph-deploy: ceph_deploy/gatherkeys.py, conf/ceph.py, hosts/remotes.py'
@@ -54,7 +55,8 @@ signatures:
     symptom: No OSD is made.
     meaning: Since version 2 there is no `prepare`, `activate` or HOST:DISK, and a directory cannot be an OSD.
     now:
-      - '`ceph-deploy osd create --data /dev/DISK HOST`; `ceph-deploy disk zap HOST /dev/DISK`. Both erase that disk'
+      - destructive: <<risk.disk>>
+        do: '`ceph-deploy osd create --data /dev/DISK HOST`; `ceph-deploy disk zap HOST /dev/DISK`. Both erase that disk'
     prevent: Follow the guide of your release.
     source: 'ceph-deploy: ceph_deploy/osd.py; ceph-deploy: ceph_deploy/osd.py'
     matches:
@@ -157,7 +159,8 @@ signatures:
     now:
       - 'On each: `ceph daemon mon.$(hostname -s) mon_status`; `nc -vz OTHER 6789`'
       - Correct ceph.conf, then `ceph-deploy --overwrite-conf mon create-initial`
-      - 'Only for a cluster without data, since it erases all: `ceph-deploy purge`, `purgedata` and `forgetkeys`'
+      - destructive: <<risk.cluster>>
+        do: 'Only for a cluster without data, since it erases all: `ceph-deploy purge`, `purgedata` and `forgetkeys`'
     prevent: Open the ports and check the names first.
     source: 'ceph-deploy: ceph_deploy/mon.py; Ceph 18.2: messages of ceph-mon'
     matches:
@@ -178,7 +181,8 @@ signatures:
     meaning: 'The lines with WARNIN above say why. Often the disk has remains of an earlier use: partitions, LVM, or a mapping that `lsblk` shows and `lvs` does not. Or the directory or journal belongs to root instead of ceph.'
     now:
       - '`lsblk` on that host; a mapping that is left over: `dmsetup remove NAME`'
-      - 'Only when nothing on the disk is needed: `ceph-volume lvm zap --destroy DISK`'
+      - destructive: <<risk.disk>>
+        do: 'Only when nothing on the disk is needed: `ceph-volume lvm zap --destroy DISK`'
     prevent: cephadm has replaced ceph-deploy since Octopus.
     source: 'ceph-deploy: ceph_deploy/osd.py; reports of operators'
     vague: true

@@ -35,7 +35,8 @@ signatures:
     meaning: 'Probing: it does not reach enough others: they are down, ports 3300 and 6789 are closed, or the monmap has old addresses. Electing: the clocks differ. Synchronizing, or probing with open ports: large packets are lost (MTU).'
     now:
       - 'On its host: `ceph daemon mon.NAME mon_status`; `nc -vz OTHER 3300`; with MTU 9000 `ping -M do -s 8972 OTHER`; `chronyc tracking`'
-      - 'Only if the others are gone for good: stop this monitor, copy its directory, and remove them from the monmap (`ceph-mon -i NAME --extract-monmap FILE`, `monmaptool FILE --rm OTHER`, `--inject-monmap FILE`)'
+      - destructive: <<risk.writes>>
+        do: 'Only if the others are gone for good: stop this monitor, copy its directory, and remove them from the monmap (`ceph-mon -i NAME --extract-monmap FILE`, `monmaptool FILE --rm OTHER`, `--inject-monmap FILE`)'
     prevent: Three monitors with fixed addresses and one MTU.
     source: 'Ceph manual: Troubleshooting Monitors; src/mon/Monitor.cc; https://github.com/ceph/ceph-ansible/issues/7547'
     atLeast: 5
@@ -136,7 +137,8 @@ signatures:
     meaning: A store in /var/lib/ceph/mon is left from an earlier installation, or `fsid` in ceph.conf differed between the hosts when the monitors were made.
     now:
       - 'On each: `ceph daemon mon.NAME mon_status | grep fsid`'
-      - 'Stop the odd one, move its directory aside and add it anew; first make sure that no OSD has that fsid: `ceph-volume lvm list`'
+      - destructive: <<risk.member>>
+        do: 'Stop the odd one, move its directory aside and add it anew; first make sure that no OSD has that fsid: `ceph-volume lvm list`'
     prevent: One fsid, written down before the first deployment.
     source: 'Ceph: src/mon/Monitor.cc'
     matches:
@@ -155,7 +157,8 @@ signatures:
     meaning: Mostly it was made with another `mon.` key than the others, or its directory is left from an earlier cluster.
     now:
       - Compare /var/lib/ceph/mon/*/keyring with that of a monitor in the quorum
-      - 'While the others have a quorum: stop it, `ceph mon rm NAME`, and make it anew'
+      - destructive: <<risk.member>>
+        do: 'While the others have a quorum: stop it, `ceph mon rm NAME`, and make it anew'
     prevent: Make a monitor with the key of `ceph auth get mon.`.
     source: 'adrianlzt/cerebro: storage/ceph/errores.md'
     matches:

@@ -12,7 +12,8 @@ signatures:
     meaning: The file behind `--keyring` or `--monmap` is missing, belongs to root while the command runs as ceph, or the two are swapped.
     now:
       - '`ls -l` both; `chown ceph:ceph FILE`; `monmaptool --print MONMAP`; `ceph-authtool -l KEYRING`'
-      - Remove the half-made directory of this new monitor, and run `--mkfs` again
+      - destructive: <<risk.member>>
+        do: Remove the half-made directory of this new monitor, and run `--mkfs` again
     prevent: Make the files as the user ceph.
     source: 'Ceph: src/ceph_mon.cc; seen with Ceph 18.2.7'
     matches:
@@ -32,7 +33,8 @@ signatures:
     symptom: '`ceph-mon --mkfs` does nothing.'
     meaning: An earlier attempt left it, or a monitor lives there.
     now:
-      - '`ceph mon dump`. Only if the others have a quorum without this one, or the cluster is new: move the directory aside and try again. It may be the last copy of the maps and keys'
+      - destructive: <<risk.member>>
+        do: '`ceph mon dump`. Only if the others have a quorum without this one, or the cluster is new: move the directory aside and try again. It may be the last copy of the maps and keys'
     prevent: Clean up after a failed attempt.
     source: 'Ceph 18.2: messages of ceph-mon'
     matches:
@@ -195,7 +197,8 @@ signatures:
     meaning: It was taken out with `ceph mon remove`, by cephadm, or by an edited monmap, and still has its old store.
     now:
       - '`ceph mon dump`: do the others have quorum?'
-      - 'Only then move its directory in /var/lib/ceph/mon aside and add it anew; cephadm: `ceph orch daemon rm mon.NAME --force`, and the placement makes it again'
+      - destructive: <<risk.member>>
+        do: 'Only then move its directory in /var/lib/ceph/mon aside and add it anew; cephadm: `ceph orch daemon rm mon.NAME --force`, and the placement makes it again'
       - 'Not wanted any more: `systemctl disable --now ceph-mon@NAME`'
     prevent: Disable the unit when a monitor is removed.
     source: 'Ceph 16.2.15: messages in ceph-mon'

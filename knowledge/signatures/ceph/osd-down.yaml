@@ -212,7 +212,8 @@ signatures:
     symptom: The command does nothing.
     meaning: 'The daemon still runs, and comes up again at once after `ceph osd down`. Class: the old one must be removed first.'
     now:
-      - '`ceph osd out N`; when `ceph osd safe-to-destroy N` agrees, stop its unit, then `ceph osd purge N --yes-i-really-mean-it`, which removes it for good; with cephadm: `ceph orch osd rm N`'
+      - destructive: <<risk.osd>>
+        do: '`ceph osd out N`; when `ceph osd safe-to-destroy N` agrees, stop its unit, then `ceph osd purge N --yes-i-really-mean-it`, which removes it for good; with cephadm: `ceph orch osd rm N`'
       - 'Class: `ceph osd crush rm-device-class osd.N`, then `ceph osd crush set-device-class CLASS osd.N`'
     prevent: One OSD at a time.
     source: 'Ceph: src/mon/OSDMonitor.cc, src/crush/CrushWrapper.cc'
@@ -236,7 +237,8 @@ signatures:
     now:
       - '`ceph osd out ID`, and wait for active+clean; `ceph orch osd rm status`'
       - 'Groups stay remapped in a small cluster: `ceph osd in ID`, then `ceph osd crush reweight osd.ID 0`'
-      - 'Nothing moves: add the new disk or host first. `--force` gives up the copies on this OSD'
+      - destructive: <<risk.osd>>
+        do: 'Nothing moves: add the new disk or host first. `--force` gives up the copies on this OSD'
     prevent: One host more than the pools have copies.
     source: 'Ceph 18.2: messages of ceph-mgr'
     matches:

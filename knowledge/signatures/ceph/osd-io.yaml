@@ -82,7 +82,8 @@ signatures:
     now:
       - '`ceph health detail` names the pool; `grep "Large omap object found" /var/log/ceph/ceph.log` the object'
       - 'An index: `radosgw-admin bucket limit check`, `radosgw-admin bucket reshard --bucket NAME --num-shards N`'
-      - 'The usage log: `radosgw-admin usage trim --end-date DATE` (deletes those records)'
+      - destructive: <<risk.deletion>>
+        do: 'The usage log: `radosgw-admin usage trim --end-date DATE` (deletes those records)'
       - '`ceph pg deep-scrub PG` clears the warning'
     prevent: Leave `rgw_dynamic_resharding` on; trim the usage log.
     source: 'Ceph 16.2.15: messages in ceph-osd'

@@ -34,8 +34,11 @@ signatures:
     symptom: No OSD is made.
     meaning: 'ceph-volume wants a whole disk that exists on this host, or a logical volume written as GROUP/VOLUME. Partitions, loop devices and maps of multipath need a logical volume on them first. Already prepared: it holds an OSD, perhaps of an earlier cluster.'
     now:
-      - '`lsblk`; `vgcreate GROUP DEVICE`, `lvcreate -l 100%FREE -n osd GROUP`; then name `GROUP/osd`'
-      - 'Prepared: `ceph-volume lvm list`; activate it, or `ceph-volume lvm zap --destroy DEVICE`, which destroys what is on it'
+      - destructive: <<risk.disk>>
+        do: 'A partition, loop or multipath device that `lsblk -f` shows as empty: `vgcreate GROUP DEVICE`, `lvcreate -l 100%FREE -n osd GROUP`; then name `GROUP/osd`'
+      - 'Already prepared: a running OSD gives this message too. Compare the cluster fsid in `ceph-volume lvm list DEVICE` with `ceph fsid`. If they match, keep the disk, and activate the OSD if it is down'
+      - destructive: <<risk.disk>>
+        do: 'Only if the fsid is that of a retired cluster, or the OSD is stopped and `ceph osd safe-to-destroy ID` agrees: `ceph-volume lvm zap --destroy DEVICE`'
     prevent: Give Ceph whole, empty disks.
     source: 'Ceph 18.2: the messages of ceph-volume'
     matches:
@@ -67,7 +70,8 @@ signatures:
     meaning: Mostly it has partitions, a file system, LVM or an earlier OSD; Ceph takes empty disks of 5 GB and more only.
     now:
       - '`ceph orch device ls --wide` says why; `lsblk -f DISK` and `ceph-volume lvm list` show what is on it, perhaps an OSD in use'
-      - 'Only if nobody needs it, for this erases the disk for good: `ceph orch device zap HOST DISK --force`, or `ceph-volume lvm zap --destroy DISK`'
+      - destructive: <<risk.disk>>
+        do: 'Only if nobody needs it, for this erases the disk for good: `ceph orch device zap HOST DISK --force`, or `ceph-volume lvm zap --destroy DISK`'
     prevent: Wipe disks when they change hosts.
     source: 'Ceph manual: cephadm, OSD service; ceph-volume lvm zap'
     matches:
@@ -89,7 +93,8 @@ signatures:
     meaning: The disk was used before. ceph-volume takes no whole disk with a GPT, even an empty one.
     now:
       - '`lsblk -f /dev/DISK`: is it the right one, and unused?'
-      - '`ceph-volume lvm zap --destroy /dev/DISK` or `sgdisk --zap-all /dev/DISK`: both destroy what is on it'
+      - destructive: <<risk.disk>>
+        do: '`ceph-volume lvm zap --destroy /dev/DISK` or `sgdisk --zap-all /dev/DISK`: both destroy what is on it'
     prevent: Wipe disks before they are given to Ceph.
     source: 'Ceph 16.2.15: ceph_volume/util/arg_validators.py'
     matches:
@@ -209,7 +214,8 @@ signatures:
     symptom: No OSD is made or listed.
     meaning: It was removed in Nautilus; the guide or the tool is older.
     now:
-      - 'New OSDs: `ceph-volume lvm create --data DISK`, which overwrites it. Old ones: `ceph-volume simple scan`, then `ceph-volume simple activate --all`'
+      - destructive: <<risk.disk>>
+        do: 'New OSDs: `ceph-volume lvm create --data DISK`, which overwrites it. Old ones: `ceph-volume simple scan`, then `ceph-volume simple activate --all`'
     prevent: Follow the guide of your release.
     source: 'Ceph 18.2: ceph_volume/devices/simple'
     matches:
@@ -293,8 +299,10 @@ signatures:
     meaning: 'An OSD still runs on it, or it is mounted or mapped by LVM, multipath or RAID. Make sure that it is the disk you mean: names change at a reboot. The mapping of an earlier OSD can outlive its volume: `lsblk` shows it, `dmsetup remove NAME` ends it.'
     now:
       - '`lsblk DISK`; `ceph-volume lvm list`'
-      - 'An OSD that is to go: `ceph orch osd rm ID --zap` moves its data away and then erases it'
-      - 'No OSD runs on it any more, and `lsblk` still shows a ceph-… volume: `dmsetup remove NAME` frees the disk. For a map of multipath: `multipath -f NAME`. Then zap again, which erases it'
+      - destructive: <<risk.osd>>
+        do: 'An OSD that is to go: `ceph orch osd rm ID --zap` moves its data away and then erases it'
+      - destructive: <<risk.disk>>
+        do: 'No OSD runs on it any more, and `lsblk` still shows a ceph-… volume: `dmsetup remove NAME` frees the disk. For a map of multipath: `multipath -f NAME`. Then zap again, which erases it'
     prevent: Remove the OSD first, then erase its disk.
     source: 'Ceph 16.2: mgr/cephadm/module.py; Ceph 18.2: ceph_volume/devices/lvm/zap.py'
     matches:
@@ -315,7 +323,8 @@ signatures:
     meaning: The OSD is on another host, is wiped already, or was made without LVM; or its disk is dead.
     now:
       - '`ceph-volume lvm list`; `ceph-volume raw list`'
-      - 'By its path, which erases that disk for good: `ceph-volume lvm zap --destroy DISK`'
+      - destructive: <<risk.disk>>
+        do: 'By its path, which erases that disk for good: `ceph-volume lvm zap --destroy DISK`'
     prevent: Note host and disk with `ceph osd metadata N` before removing an OSD.
     source: 'Ceph: src/ceph-volume/ceph_volume/devices/lvm/zap.py'
     matches:
@@ -334,7 +343,8 @@ signatures:
     meaning: 'Mostly the disk has remains of an earlier OSD or attempt: a volume group, a mapping, or a partition table. The line of vgcreate or lvcreate says which.'
     now:
       - '`lsblk DISK; pvs`; a mapping that is left over: `dmsetup remove NAME`'
-      - 'Only when nothing on the disk is needed: `ceph-volume lvm zap --destroy DISK`'
+      - destructive: <<risk.disk>>
+        do: 'Only when nothing on the disk is needed: `ceph-volume lvm zap --destroy DISK`'
     prevent: Erase a disk before it is used again.
     source: lvm(8), exit status; reports of operators
     vague: true

@@ -92,7 +92,8 @@ signatures:
     now:
       - '`ceph-volume lvm list`; `vgchange -ay GROUP` if `lvs` shows it as not active; `ceph-volume lvm activate --all`; `ls -lL /var/lib/ceph/osd/ceph-N/block`: owner ceph'
       - '`ceph-bluestore-tool fsck --path /var/lib/ceph/osd/ceph-N`'
-      - 'Damaged: make this OSD anew only when `ceph osd safe-to-destroy N` agrees. Else keep the disk: it may hold the last copy'
+      - destructive: <<risk.osd>>
+        do: 'Damaged: make this OSD anew only when `ceph osd safe-to-destroy N` agrees. Else keep the disk: it may hold the last copy'
     prevent: Disks without a write cache that forgets at a power cut.
     source: 'Ceph: src/os/bluestore/BlueStore.cc, BlueFS.cc; src/osd/OSD.cc'
     matches:
@@ -134,7 +135,8 @@ signatures:
     symptom: The OSD ends with "File name too long".
     meaning: A FileStore OSD lies on ext4, which Ceph refuses since Jewel.
     now:
-      - 'Make the OSD anew with BlueStore, or on XFS. That destroys its data: only when it is new or the others have all copies'
+      - destructive: <<risk.osd>>
+        do: 'Make the OSD anew with BlueStore, or on XFS. That destroys its data: only when it is new or the others have all copies'
       - 'For RBD alone: `osd_max_object_name_len = 256` and `osd_max_object_namespace_len = 64`'
     prevent: BlueStore on whole disks.
     source: 'Ceph: src/osd/OSD.cc'
@@ -153,7 +155,8 @@ signatures:
     symptom: The OSD may crash later.
     meaning: Its records of free room were made for another size of the device.
     now:
-      - 'Make the OSD anew, which erases it: one at a time, after `ceph osd out ID` and when `ceph osd safe-to-destroy ID` agrees'
+      - destructive: <<risk.osd>>
+        do: 'Make the OSD anew, which erases it: one at a time, after `ceph osd out ID` and when `ceph osd safe-to-destroy ID` agrees'
     prevent: Replace disks of OSDs rather than resize them.
     source: 'Ceph 18.2: messages of ceph-mgr'
     matches:
@@ -208,7 +211,8 @@ signatures:
     meaning: It was destroyed or removed and its number given anew; its old disk, directory or unit is still there.
     now:
       - '`ceph osd dump | grep "^osd.N "` against `ceph-volume lvm list`'
-      - 'The old one is not needed: disable its unit; `ceph-volume lvm zap --destroy DISK` destroys what is on it'
+      - destructive: <<risk.disk>>
+        do: 'The old one is not needed: disable its unit; `ceph-volume lvm zap --destroy DISK` destroys what is on it'
     prevent: Wipe a disk when its OSD is removed.
     source: 'Ceph 18.2: the messages in ceph-osd and ceph-mon'
     matches:

@@ -55,7 +55,8 @@ signatures:
     now:
       - '`ceph health detail; ceph osd tree down`'
       - Start the OSDs that are down; it serves when min_size copies are back
-      - 'They are lost for good: `ceph pg PG query` names what it waits for; `ceph osd lost N` gives up data'
+      - destructive: <<risk.writes>>
+        do: 'They are lost for good: `ceph pg PG query` names what it waits for; `ceph osd lost N` gives up data'
     prevent: size 3, min_size 2, failure domain host; one host at a time.
     source: 'Ceph manual: Health checks'
     audit: [ST01, ST03]
@@ -133,7 +134,8 @@ signatures:
     meaning: 'Stale: all OSDs that held it are down, or were removed. Down or incomplete: an OSD that may have the last writes is missing, or an erasure-coded pool has fewer than min_size parts.'
     now:
       - '`ceph pg PG query`: `down_osds_we_would_probe`; start these OSDs, and do not wipe their disks'
-      - 'Last, and only when its data is given up for good: `ceph osd lost N`, or `ceph osd force-create-pg PG`, which makes the group empty. Each image with a piece in it is damaged'
+      - destructive: <<risk.writes>>
+        do: 'Last, and only when its data is given up for good: `ceph osd lost N`, or `ceph osd force-create-pg PG`, which makes the group empty. Each image with a piece in it is damaged'
     prevent: size 3 and min_size 2; `ceph osd safe-to-destroy` before an OSD is removed.
     source: 'Ceph manual: Troubleshooting PGs, Placement Group States; src/mon/PGMap.cc'
     matches:
@@ -156,7 +158,8 @@ signatures:
     meaning: 'All OSDs that had it are down or were removed. In a new cluster the rule of its pool finds no OSD: they have the weight 0, or are under no host or root.'
     now:
       - '`ceph pg map ID`; `ceph osd tree down`; bring the old OSDs back'
-      - 'Only if they are gone for good, since its data is then given up: `ceph osd force-create-pg ID`'
+      - destructive: <<risk.deletion>>
+        do: 'Only if they are gone for good, since its data is then given up: `ceph osd force-create-pg ID`'
     prevent: Wait for active+clean before the next OSD is removed.
     source: 'Ceph 18.2: messages of ceph-osd'
     matches:
@@ -266,9 +269,11 @@ signatures:
     meaning: 'Inconsistent: mostly a disk cannot read a sector or returned other data than was written; else a controller, memory or a power cut. Unfound: OSDs were lost while the others had not caught up.'
     now:
       - '`ceph health detail`: which PG; `rados list-inconsistent-obj PG --format=json-pretty`'
-      - Look at the disk (`smartctl -a`) first, then `ceph pg repair PG`
+      - destructive: <<risk.repair>>
+        do: Look at the disk (`smartctl -a`) first, then `ceph pg repair PG`
       - 'Unfound: start the OSDs that are down before anything else'
-      - 'Last, when those OSDs are gone for good: `ceph pg PG mark_unfound_lost revert` gives up the last writes to these objects, and new ones wholly. An erasure-coded pool takes only `delete`, which gives up the objects'
+      - destructive: <<risk.writes>>
+        do: 'Last, when those OSDs are gone for good: `ceph pg PG mark_unfound_lost revert` gives up the last writes to these objects, and new ones wholly. An erasure-coded pool takes only `delete`, which gives up the objects'
     prevent: Deep scrubs on; replace disks with read errors.
     source: 'Ceph manual: Health checks'
     matches:
@@ -298,7 +303,8 @@ signatures:
     meaning: An OSD that may have them is down.
     now:
       - '`ceph pg ID query`: `might_have_unfound`; start that OSD'
-      - 'Only if its disk is dead, since its newer data is given up: `ceph osd lost ID`'
+      - destructive: <<risk.writes>>
+        do: 'Only if its disk is dead, since its newer data is given up: `ceph osd lost ID`'
     prevent: '`min_size` 2.'
     source: 'Ceph 18.2: messages of ceph-osd'
     matches:

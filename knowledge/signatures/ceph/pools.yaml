@@ -205,7 +205,8 @@ signatures:
     meaning: 'A guard: `mon_allow_pool_delete` is false, or the pool has the flag `nodelete`.'
     now:
       - '`ceph df`; `rbd ls POOL`: is it really unused?'
-      - '`ceph config set mon mon_allow_pool_delete true`; `ceph osd pool rm POOL POOL --yes-i-really-really-mean-it` destroys all its data for good. Then set the option to false again'
+      - destructive: <<risk.deletion>>
+        do: '`ceph config set mon mon_allow_pool_delete true`; `ceph osd pool rm POOL POOL --yes-i-really-really-mean-it` destroys all its data for good. Then set the option to false again'
     prevent: Set the option back to false afterwards.
     source: 'Ceph 16.2.15: messages in ceph-mon'
     matches:
@@ -224,7 +225,8 @@ signatures:
     symptom: The pool stays.
     meaning: Ceph guards against a slip of the hand. The monitors must also have `mon_allow_pool_delete`.
     now:
-      - '`ceph df`; `rbd ls POOL`. Only if nothing in it is needed, for nothing brings it back: `ceph osd pool rm POOL POOL --yes-i-really-really-mean-it`'
+      - destructive: <<risk.deletion>>
+        do: '`ceph df`; `rbd ls POOL`. Only if nothing in it is needed, for nothing brings it back: `ceph osd pool rm POOL POOL --yes-i-really-really-mean-it`'
       - 'If the monitors refuse: `ceph config set mon mon_allow_pool_delete true`; set it to false again afterwards'
     prevent: Rename a pool and wait some days before deleting it.
     source: 'Ceph 18.2: messages of ceph-mon'

@@ -101,7 +101,8 @@ signatures:
     meaning: An earlier attempt made it, or broke off and left a part of it.
     now:
       - '`rbd info POOL/NAME`; `rbd status POOL/NAME` shows who uses it'
-      - Take another name, or `rbd rename` the old one; `rbd rm` deletes its data for good
+      - destructive: <<risk.deletion>>
+        do: Take another name, or `rbd rename` the old one; `rbd rm` deletes its data for good
     prevent: Names that are not used twice.
     source: 'Ceph 18.2: messages of rbd; Ceph 18.2: messages of rbd and librbd'
     matches:
@@ -294,7 +295,8 @@ signatures:
     meaning: A client has it open, or died without giving the lock back.
     now:
       - '`rbd status POOL/NAME`; `rbd lock ls POOL/NAME` has the address'
-      - 'Only when that client is surely stopped, for two writers destroy the file system: `rbd lock rm POOL/NAME ID LOCKER`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when that client is surely stopped, for two writers destroy the file system: `rbd lock rm POOL/NAME ID LOCKER`'
       - "After a crash of a compute host: its user needs the caps `mon 'profile rbd'` to break the old lock by itself; look with `ceph auth get client.NAME`"
     prevent: Caps with `profile rbd`, which may break the lock of a dead client.
     source: 'Ceph 18.2: messages of rbd; Ceph 18.2: messages of librbd.so.1; zphj1987/zphj1987.github.io: docs/2024/07/01'
@@ -319,9 +321,11 @@ signatures:
     symptom: After a power cut or an evacuation instances boot into I/O errors, as if their file systems were damaged.
     meaning: The dead host still has the exclusive lock. To break it a client must put the owner on the blocklist, and its key has only `allow r` at the monitors, as old guides gave it.
     now:
-      - '`ceph auth get client.cinder`; then `ceph auth caps client.cinder mon "profile rbd" osd "AS BEFORE" mgr "AS BEFORE"`: caps that are left out are lost. The same for the key of Nova'
+      - destructive: <<risk.records>>
+        do: '`ceph auth get client.cinder`; then `ceph auth caps client.cinder mon "profile rbd" osd "AS BEFORE" mgr "AS BEFORE"`: caps that are left out are lost. The same for the key of Nova'
       - '`openstack server reboot --hard ID`'
-      - 'By hand, only when the owner is surely dead: `rbd lock ls POOL/IMAGE`, `rbd lock rm POOL/IMAGE ID LOCKER`'
+      - destructive: <<risk.split-brain>>
+        do: 'By hand, only when the owner is surely dead: `rbd lock ls POOL/IMAGE`, `rbd lock rm POOL/IMAGE ID LOCKER`'
     prevent: '`profile rbd` for every key that writes images.'
     source: 'Ceph: src/librbd/managed_lock/BreakRequest.cc; https://github.com/ceph/ceph-csi/issues/5150'
     matches:

@@ -17,7 +17,8 @@ signatures:
     now:
       - '`rbd snap ls --all POOL/IMAGE`; `rbd children --all POOL/IMAGE@SNAP`'
       - '`rbd flatten POOL/CHILD` frees a clone and takes its full size'
-      - '`rbd snap unprotect POOL/IMAGE@SNAP`, then `rbd snap purge POOL/IMAGE`: that destroys all its snapshots'
+      - destructive: <<risk.deletion>>
+        do: '`rbd snap unprotect POOL/IMAGE@SNAP`, then `rbd snap purge POOL/IMAGE`: that destroys all its snapshots'
     prevent: Make and delete snapshots through OpenStack only.
     source: 'Ceph 16.2.15: messages in librbd and rbd'
     matches:
@@ -73,7 +74,8 @@ signatures:
     symptom: '`rbd trash rm` is refused.'
     meaning: It was moved there with a delay.
     now:
-      - '`rbd trash ls --long POOL` shows until when; `rbd trash rm --force POOL/ID` removes it for good'
+      - destructive: <<risk.deletion>>
+        do: '`rbd trash ls --long POOL` shows until when; `rbd trash rm --force POOL/ID` removes it for good'
     prevent: Nothing.
     source: 'zphj1987/zphj1987.github.io: docs/2020/09/09'
     matches:
@@ -173,7 +175,8 @@ signatures:
     meaning: The other side was not demoted, or its demotion has not arrived yet.
     now:
       - 'There: `rbd mirror image demote POOL/NAME`; wait, and promote here'
-      - 'Only if the other site is lost: `--force`. Writes that had not arrived are lost, and that side needs a resync later'
+      - destructive: <<risk.writes>>
+        do: 'Only if the other site is lost: `--force`. Writes that had not arrived are lost, and that side needs a resync later'
     prevent: Demote first, then promote.
     source: 'Ceph 18.2: messages of librbd.so.1'
     matches:

@@ -35,7 +35,8 @@ signatures:
     meaning: Rook takes only empty disks that its settings name. A BlueStore label or LVM of an earlier cluster outlives its deletion, and `wipefs` alone may not remove it.
     now:
       - '`lsblk -f`; compare with `storage` of the CephCluster'
-      - 'Only if nobody needs it, for this erases the disk for good: `ceph-volume lvm zap --destroy DISK`; then restart the operator'
+      - destructive: <<risk.disk>>
+        do: 'Only if nobody needs it, for this erases the disk for good: `ceph-volume lvm zap --destroy DISK`; then restart the operator'
     prevent: Wipe the disks when a cluster is taken down.
     source: 'rook/rook: Documentation/Troubleshooting/ceph-common-issues.md; weiyuanke/cluster-configs: clusters/myhome/apps/rook/note.md'
     matches:
@@ -56,7 +57,8 @@ signatures:
     meaning: 'Rook was installed anew, and the disks or `dataDirHostPath` (/var/lib/rook) still hold the earlier cluster. The same happens when the secret rook-ceph-mon was lost: the operator then makes a new cluster beside the data.'
     now:
       - 'The old data is needed: wipe nothing, and follow "Disaster Recovery" in the manual of Rook'
-      - 'It is not: wipe the disks of the old OSDs. Empty /var/lib/rook on all nodes only while no cluster that you need lives there'
+      - destructive: <<risk.disk>>
+        do: 'It is not: wipe the disks of the old OSDs. Empty /var/lib/rook on all nodes only while no cluster that you need lives there'
     prevent: Follow the cleanup guide before installing again; keep a copy of the secret rook-ceph-mon.
     source: 'rook/rook: Documentation/Troubleshooting/ceph-common-issues.md; pkg/daemon/ceph/osd/volume.go'
     matches:

@@ -35,7 +35,8 @@ signatures:
     symptom: None; the health stays at HEALTH_WARN.
     meaning: 'Legacy BlueStore: OSDs made by an earlier release count usage in the old way. Tunables: the CRUSH map is of an old release. Older version: daemons were not restarted after their packages changed.'
     now:
-      - 'BlueStore, one OSD at a time while it is stopped: `ceph-bluestore-tool repair --path /var/lib/ceph/osd/ceph-N`'
+      - destructive: <<risk.repair>>
+        do: 'BlueStore, one OSD at a time while it is stopped: `ceph-bluestore-tool repair --path /var/lib/ceph/osd/ceph-N`'
       - '`ceph versions`; `ceph osd crush tunables optimal` moves much data and shuts old clients out'
       - 'Do not repair with 16.2.0 to 16.2.6: these damage the omap data of older OSDs'
     prevent: Follow the release notes to their last step.
@@ -93,7 +94,8 @@ signatures:
     meaning: The packages were upgraded to Reef or later while the OSD still had FileStore; or `osd_objectstore = filestore` is left in ceph.conf.
     now:
       - 'A new OSD: remove `osd_objectstore` from ceph.conf'
-      - 'An old one: make it anew with BlueStore, which erases it: only after `ceph osd safe-to-destroy N` agrees. Else keep the disk; only the earlier release reads it'
+      - destructive: <<risk.osd>>
+        do: 'An old one: make it anew with BlueStore, which erases it: only after `ceph osd safe-to-destroy N` agrees. Else keep the disk; only the earlier release reads it'
     prevent: '`ceph osd count-metadata osd_objectstore` before an upgrade.'
     source: 'Ceph: src/os/ObjectStore.cc; seen with Ceph 18.2.7'
     matches:
@@ -111,7 +113,8 @@ signatures:
     symptom: None yet; from Reef on they do not start.
     meaning: They were made before BlueStore.
     now:
-      - '`ceph osd count-metadata osd_objectstore`; make them anew before the upgrade. That erases each: one at a time, after `ceph osd safe-to-destroy ID` agrees'
+      - destructive: <<risk.osd>>
+        do: '`ceph osd count-metadata osd_objectstore`; make them anew before the upgrade. That erases each: one at a time, after `ceph osd safe-to-destroy ID` agrees'
     prevent: BlueStore for all.
     source: 'Ceph 18.2: messages of ceph-mon'
     matches:

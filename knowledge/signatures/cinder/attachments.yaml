@@ -13,7 +13,8 @@ signatures:
     now:
       - '`openstack --os-volume-api-version 3.27 volume attachment list --all-projects --volume-id ID`'
       - '`nova-manage volume_attachment show SERVER VOLUME` names the one that Nova uses'
-      - 'Delete only the other: `openstack --os-volume-api-version 3.27 volume attachment delete ID`; the wrong one takes the disk from the instance'
+      - destructive: <<risk.records>>
+        do: 'Delete only the other: `openstack --os-volume-api-version 3.27 volume attachment delete ID`; the wrong one takes the disk from the instance'
     prevent: Look at the attachments after a migration has failed.
     source: 'cinder: cinder/volume/api.py'
     matches:
@@ -51,7 +52,8 @@ signatures:
     meaning: An instance has it, or was deleted while Cinder was away.
     now:
       - '`openstack volume show VOLUME`; `openstack server remove volume SERVER VOLUME`'
-      - 'Only when that instance is gone and no host has the disk open, since two writers destroy it: `openstack volume set --detached --state available VOLUME`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when that instance is gone and no host has the disk open, since two writers destroy it: `openstack volume set --detached --state available VOLUME`'
     prevent: Delete instances while Cinder runs.
     source: 'cinder: cinder/exception.py'
     matches:
@@ -70,8 +72,10 @@ signatures:
     meaning: For seconds this is normal. Else nova-compute failed on the way (iSCSI, the secret of Ceph, a guest that does not let the disk go), or could not report back to Cinder.
     now:
       - The log of nova-compute of the instance; `virsh domblklist INSTANCE` on its host shows whether it has the disk
-      - 'It has the disk: `openstack volume set --state in-use VOLUME`'
-      - 'Only if no instance has it, since a volume attached twice is damaged: `openstack volume set --state available --detached VOLUME`'
+      - destructive: <<risk.state>>
+        do: 'It has the disk: `openstack volume set --state in-use VOLUME`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only if no instance has it, since a volume attached twice is damaged: `openstack volume set --state available --detached VOLUME`'
     prevent: Unmount in the guest before detaching.
     source: 'cinder: cinder/exception.py; cinder: cinder/api/contrib/admin_actions.py; cinder: cinder/objects/fields.py, cinder/volume/api.py'
     matches:
@@ -255,7 +259,8 @@ signatures:
     meaning: That is right for some seconds of an attach, and while its instance is shelved. Else an attach broke off, and its attachment was left in Cinder.
     now:
       - '`openstack --os-volume-api-version 3.27 volume attachment list --volume-id VOLUME`'
-      - 'Only if the instance named there is gone, or `openstack server volume list INSTANCE` lacks the volume: `openstack --os-volume-api-version 3.27 volume attachment delete ATTACHMENT`'
+      - destructive: <<risk.records>>
+        do: 'Only if the instance named there is gone, or `openstack server volume list INSTANCE` lacks the volume: `openstack --os-volume-api-version 3.27 volume attachment delete ATTACHMENT`'
     prevent: Look in the log of nova-compute for why the attach failed.
     source: https://github.com/zonca/jupyterhub-deploy-kubernetes-jetstream/issues/40
     matches:

@@ -188,7 +188,8 @@ signatures:
     symptom: The volume goes to "error_extending".
     meaning: QEMU holds the file, and this driver does not ask Nova to grow it.
     now:
-      - 'If the volume is now in error_extending and still attached, as admin: `openstack volume set --state in-use VOLUME`'
+      - destructive: <<risk.state>>
+        do: 'If the volume is now in error_extending and still attached, as admin: `openstack volume set --state in-use VOLUME`'
       - Detach it, extend it, and attach it again
     prevent: Extend such volumes while they are detached.
     source: 'cinder: cinder/volume/drivers/nfs.py'

@@ -13,7 +13,8 @@ signatures:
     now:
       - '`vgs; pvs`; `losetup -a` when it lies in a file'
       - '`vgchange -ay GROUP`, then `systemctl restart cinder-volume`'
-      - 'Never made: `pvcreate DISK; vgcreate cinder-volumes DISK`. This overwrites the disk: `wipefs DISK` must list nothing'
+      - destructive: <<risk.disk>>
+        do: 'Never made: `pvcreate DISK; vgcreate cinder-volumes DISK`. This overwrites the disk: `wipefs DISK` must list nothing'
     prevent: A disk of its own, no file; a filter in lvm.conf that lets it through.
     source: 'cinder: cinder/volume/drivers/lvm.py; LVM2: lib/metadata/metadata.c'
     matches:
@@ -55,7 +56,8 @@ signatures:
     meaning: Its iSCSI target still has a session, or LVM of the host has activated a group that the guest made inside it.
     now:
       - '`lsblk /dev/GROUP/VOLUME`; `tgtadm --mode target --op show` or `targetcli ls`; end what holds it'
-      - '`openstack volume set --state error ID`, then delete again'
+      - destructive: <<risk.deletion>>
+        do: '`openstack volume set --state error ID`, then delete again'
     prevent: A `filter` in lvm.conf that accepts only the disks of the host.
     source: 'cinder: volume/targets/tgt.py; its install guide on the filter of LVM'
     matches:

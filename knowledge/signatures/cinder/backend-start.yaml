@@ -14,7 +14,8 @@ signatures:
       - '`openstack volume service list`'
       - First error after its start in cinder-volume.log; then `systemctl restart cinder-volume`
       - 'LVM: `vgs` must show the `volume_group` of cinder.conf. On a loop device (Packstack, DevStack): `losetup -f FILE; vgchange -ay`'
-      - 'A new group: `vgcreate cinder-volumes /dev/DISK` overwrites that disk; look with `lsblk -f` first'
+      - destructive: <<risk.disk>>
+        do: 'A new group: `vgcreate cinder-volumes /dev/DISK` overwrites that disk; look with `lsblk -f` first'
       - 'Ceph: python3-rbd must be installed, and `rbd --id cinder ls POOL` must work as the user cinder'
     prevent: cinder-volume starts after its store.
     source: 'cinder: cinder/service.py, volume/manager.py'

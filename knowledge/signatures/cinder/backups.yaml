@@ -149,7 +149,8 @@ signatures:
     meaning: It is still being made or restored, or cinder-backup was stopped in the middle. A volume is restored only while it is detached.
     now:
       - '`openstack volume backup show BACKUP`; wait while cinder-backup works'
-      - 'Left over: `openstack volume backup set --state error BACKUP`. A restore overwrites its volume: rather restore into a new one'
+      - destructive: <<risk.state>>
+        do: 'Left over: `openstack volume backup set --state error BACKUP`. A restore overwrites its volume: rather restore into a new one'
     prevent: Do not restart cinder-backup while it works.
     source: 'cinder: cinder/backup/api.py'
     instead: [cinder.wrong-state]

@@ -58,7 +58,8 @@ signatures:
     meaning: 'Its last report is older than `service_down_time`: cinder-volume is stopped or its driver did not start, the clocks of the hosts differ, or the record is of a host or section that was renamed.'
     now:
       - '`openstack volume service list`: compare "Updated At" with `date -u`; read cinder-volume.log on that host'
-      - 'Renamed: dump the database; `cinder-manage volume update_host --currenthost OLD@BACKEND#POOL --newhost NEW@BACKEND#POOL` for each pool, then `cinder-manage service remove cinder-volume OLD@BACKEND`'
+      - destructive: <<risk.records>>
+        do: 'Renamed: dump the database; `cinder-manage volume update_host --currenthost OLD@BACKEND#POOL --newhost NEW@BACKEND#POOL` for each pool, then `cinder-manage service remove cinder-volume OLD@BACKEND`'
     prevent: NTP on all hosts; a fixed `backend_host` or `cluster` for shared storage.
     source: 'cinder: cinder/scheduler/host_manager.py'
     matches:
@@ -197,7 +198,8 @@ signatures:
     meaning: 'It is full, or what is promised to thin volumes has reached max_over_subscription_ratio. In a test set-up the volume group lies in a small file. A thin pool takes nearly all of its group, so `vgs` shows little room: look at `lvs`.'
     now:
       - '`cinder get-pools --detail`: free_capacity_gb, allocated, reserved_percentage'
-      - '`vgs`, `ceph df`; delete volumes and snapshots that nobody needs'
+      - destructive: <<risk.deletion>>
+        do: '`vgs`, `ceph df`; delete volumes and snapshots that nobody needs'
     prevent: Alert at 80 %.
     source: 'cinder: cinder/scheduler/filters/capacity_filter.py'
     matches:
@@ -217,7 +219,8 @@ signatures:
     symptom: New volumes go to "error", though the disks have room.
     meaning: The scheduler counts their full sizes against the capacity times `max_over_subscription_ratio`, less `reserved_percentage`.
     now:
-      - '`cinder get-pools --detail`; add room or delete volumes. A higher ratio risks a full pool, which stops all its volumes'
+      - destructive: <<risk.deletion>>
+        do: '`cinder get-pools --detail`; add room or delete volumes. A higher ratio risks a full pool, which stops all its volumes'
     prevent: Watch real and promised use.
     source: 'cinder: cinder/scheduler/filters/capacity_filter.py'
     matches:

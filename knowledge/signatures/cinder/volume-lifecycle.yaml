@@ -173,7 +173,8 @@ signatures:
     meaning: 'In-use: it is still attached. Error: an earlier step failed. Or something was cut off: a restart of cinder-volume or a lost message leaves "attaching", "detaching", "deleting".'
     now:
       - '`openstack volume show ID`; is it attached at all? `openstack volume attachment list --volume-id ID`'
-      - '`openstack volume set --state available --detached ID`, only when no instance has it (`virsh domblklist`). It changes the record only; attached twice, a volume is damaged'
+      - destructive: <<risk.split-brain>>
+        do: '`openstack volume set --state available --detached ID`, only when no instance has it (`virsh domblklist`). It changes the record only; attached twice, a volume is damaged'
       - A snapshot of an attached volume needs `--force`
       - '"Invalid volume" at a boot from volume: it is still attached to another instance, or not yet made'
     prevent: Stop cinder-volume in order; keep messages in queues of a quorum.
@@ -199,7 +200,8 @@ signatures:
     symptom: The request is refused.
     meaning: Only a detached volume goes back, and only to its newest snapshot.
     now:
-      - 'Detach it first; going back loses all that was written since. Safer, and for older snapshots: `openstack volume create --snapshot SNAPSHOT NAME`'
+      - destructive: <<risk.writes>>
+        do: 'Detach it first; going back loses all that was written since. Safer, and for older snapshots: `openstack volume create --snapshot SNAPSHOT NAME`'
     prevent: Make a new volume from the snapshot.
     source: 'cinder: cinder/api/openstack/api_version_request.py'
     matches:
@@ -278,7 +280,8 @@ signatures:
     meaning: Cinder lists all conditions, not the one that failed. Mostly the volume has snapshots or is attached; else it is in a group, a transfer or a migration, or busy. Resetting its state removes none of these ties.
     now:
       - '`openstack volume show ID`: attachments, group_id, migration_status, status; `openstack volume snapshot list --all-projects --volume ID`; `openstack volume transfer request list`'
-      - Delete the snapshots that nobody needs, detach it (`openstack server remove volume SERVER ID`), take it out of its group or transfer, or let the migration end; then ask again
+      - destructive: <<risk.deletion>>
+        do: Delete the snapshots that nobody needs, detach it (`openstack server remove volume SERVER ID`), take it out of its group or transfer, or let the migration end; then ask again
     prevent: 'Clean up in this order: attachments, snapshots, volumes.'
     source: 'cinder: cinder/volume/api.py'
     matches:
@@ -318,7 +321,8 @@ signatures:
     meaning: 'The back end refused: the volume is still open or exported on its host, has clones or snapshots there, or cinder-volume was down.'
     now:
       - 'The log of cinder-volume at that time; LVM: `lsblk`, `targetcli ls`; Ceph: `rbd status`, `rbd children`'
-      - 'Mend that, then `openstack volume set --state error VOLUME` and delete it again. Do not delete rows in the database: the data would stay'
+      - destructive: <<risk.deletion>>
+        do: 'Mend that, then `openstack volume set --state error VOLUME` and delete it again. Do not delete rows in the database: the data would stay'
       - 'LVM: the host may have activated a group that the guest made inside the volume. Deactivate that group, and hide such volumes with `global_filter` in lvm.conf'
     prevent: A filter in lvm.conf that hides the volumes of guests.
     source: 'cinder: cinder/api/contrib/admin_actions.py; cinder: cinder/objects/fields.py, cinder/volume/manager.py'

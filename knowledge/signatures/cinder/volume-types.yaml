@@ -266,7 +266,8 @@ signatures:
     meaning: A migration with `--lock-volume` runs, or broke off.
     now:
       - '`openstack volume show VOLUME` as admin: `migration_status`; the log of cinder-volume'
-      - 'Only when no copy runs any more: `cinder reset-state --state available --reset-migration-status VOLUME`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when no copy runs any more: `cinder reset-state --state available --reset-migration-status VOLUME`'
     prevent: Do not restart cinder-volume during migrations.
     source: 'cinder: cinder/volume/api.py'
     matches:

@@ -30,7 +30,8 @@ signatures:
     meaning: 'Half of the votes or fewer are here; for a moment at each start and stop that is ordinary. Two members lose it with each failure unless they have `two_node: 1` or a quorum device. When all run, they do not hear each other: a firewall on UDP 5405, or multicast that the switch drops. Members that are gone for good count until they leave the nodelist.'
     now:
       - '`corosync-quorumtool -s` on every host shows who is missing; bring that host back'
-      - 'Only when the others are certainly off, else both sides write: `pcs quorum expected-votes NUMBER` (Proxmox: `pvecm expected NUMBER`) with the votes that are here; if it waits for all members (`two_node`), `pcs quorum unblock`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when the others are certainly off, else both sides write: `pcs quorum expected-votes NUMBER` (Proxmox: `pvecm expected NUMBER`) with the votes that are here; if it waits for all members (`two_node`), `pcs quorum unblock`'
     prevent: Three votes (a quorum device for two hosts).
     source: 'Corosync: exec/vsf_quorum.c'
     hastack: hastack simulate
@@ -71,8 +72,10 @@ signatures:
     now:
       - '`corosync-quorumtool -s`: who is missing; start them: `pcs cluster start --all`'
       - 'All run: `corosync-cfgtool -s` must show no 127.x address; `firewall-cmd --add-service=high-availability`, and again with `--permanent`'
-      - 'Only when the others are certainly off, else both sides write: `pcs quorum expected-votes NUMBER` (Proxmox: `pvecm expected NUMBER`) with the votes that are here; if it waits for all members (`two_node`), `pcs quorum unblock`'
-      - 'Take out a host that is lost for good: `pcs cluster node remove HOST --skip-offline`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when the others are certainly off, else both sides write: `pcs quorum expected-votes NUMBER` (Proxmox: `pvecm expected NUMBER`) with the votes that are here; if it waits for all members (`two_node`), `pcs quorum unblock`'
+      - destructive: <<risk.records>>
+        do: 'Take out a host that is lost for good: `pcs cluster node remove HOST --skip-offline`'
     prevent: Three members, or two with a quorum device.
     source: 'Corosync: votequorum(5); corosync-quorumtool(8)'
     audit: [PC05, PC08]
@@ -93,7 +96,8 @@ signatures:
     meaning: '`wait_for_all` is on; `two_node: 1` switches it on. If the other member runs, they do not hear each other: UDP 5405 is closed, or a name resolves to loopback.'
     now:
       - Start the other member; `corosync-cfgtool -s` on both
-      - 'It is certainly off and stays so: `pcs quorum unblock`'
+      - destructive: <<risk.split-brain>>
+        do: 'It is certainly off and stays so: `pcs quorum unblock`'
     prevent: A quorum device lets one of two members start alone.
     source: 'Corosync: exec/votequorum.c; votequorum(5)'
     atLeast: 10

@@ -153,7 +153,8 @@ signatures:
     now:
       - '`mariadb -e "show status like ''wsrep_cluster_status''"` on every member'
       - 'If one is Primary: the load balancer''s check looks at the port, not at Galera; take the bad member out: `echo "disable server BACKEND/MEMBER" | socat - /run/haproxy/admin.sock`'
-      - 'None is, and those out of reach are surely down: on ONE member only, that with the highest wsrep_last_committed, `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"` (refused with error 1210: `SET GLOBAL wsrep_provider_pc_bootstrap=ON`)'
+      - destructive: <<risk.split-brain>>
+        do: 'None is, and those out of reach are surely down: on ONE member only, that with the highest wsrep_last_committed, `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"` (refused with error 1210: `SET GLOBAL wsrep_provider_pc_bootstrap=ON`)'
     prevent: A check that asks wsrep_ready, wsrep_cluster_status and wsrep_local_state.
     source: 'oslo.db: oslo_db/sqlalchemy/exc_filters.py'
     audit: [HA02, HA03]

@@ -12,9 +12,11 @@ signatures:
     meaning: 'A bug, damaged files, or failing memory. With signal 6 it ended itself: the lines above say why. Right after a start, again and again: mostly damaged InnoDB files, or a new release on old data.'
     now:
       - Read the lines above "got signal" for an InnoDB error
-      - 'With Galera: does it come back? `systemctl status mariadb`. If it crashes again and another member is Synced, move its data directory aside and let it take a full copy'
+      - destructive: <<risk.member>>
+        do: 'With Galera: does it come back? `systemctl status mariadb`. If it crashes again and another member is Synced, move its data directory aside and let it take a full copy'
       - Is there a newer release of the same branch? Its notes name crashes that are mended
-      - 'The only server: copy the data directory first. Try `innodb_force_recovery = 1` and dump the data; 4 and above can damage it for good'
+      - destructive: <<risk.repair>>
+        do: 'The only server: copy the data directory first. Try `innodb_force_recovery = 1` and dump the data; 4 and above can damage it for good'
     prevent: The last release of the branch; memory with error correction.
     source: 'MariaDB: sql/signal_handler.cc'
     matches:
@@ -33,8 +35,10 @@ signatures:
     symptom: The server ends, often again at each start.
     meaning: 'At each start: its files are damaged, mostly by a power cut, a full disk or a copy of a running server. Once, under load: a bug of this release, or the server hung. An error just above may name the reason.'
     now:
-      - 'While other Galera members are healthy: move the data directory aside and let this one take a full copy'
-      - 'Alone: copy the directory, start with `innodb_force_recovery=1` (2, then 3, if it still ends), dump everything and load it into a new directory'
+      - destructive: <<risk.member>>
+        do: 'While other Galera members are healthy: move the data directory aside and let this one take a full copy'
+      - destructive: <<risk.repair>>
+        do: 'Alone: copy the directory, start with `innodb_force_recovery=1` (2, then 3, if it still ends), dump everything and load it into a new directory'
     prevent: Disks that keep what they confirm, and the newest point release.
     source: https://github.com/TablePlus/DBngin/issues/142; https://github.com/dlandon/zoneminder.machine.learning/issues/208
     matches:
@@ -81,8 +85,10 @@ signatures:
     symptom: Queries fail or the database restarts in a loop.
     meaning: 'Pages are torn or damaged. Usual causes: a power cut, a full disk, a copy of a running server, a bad disk or memory, or innodb_doublewrite=0. Encrypted tables without their key look the same.'
     now:
-      - 'Galera, while another member is Synced: do not repair; stop this one, move its data directory aside, and let it take a full copy'
-      - 'Single server: copy the data directory, then `innodb_force_recovery=1`, dump, and load into a new directory. Raise it one by one; 4 and more can destroy data'
+      - destructive: <<risk.member>>
+        do: 'Galera, while another member is Synced: do not repair; stop this one, move its data directory aside, and let it take a full copy'
+      - destructive: <<risk.repair>>
+        do: 'Single server: copy the data directory, then `innodb_force_recovery=1`, dump, and load into a new directory. Raise it one by one; 4 and more can destroy data'
     prevent: innodb_doublewrite=ON; disks that keep what they acknowledged.
     source: 'MariaDB manual: InnoDB recovery modes'
     audit: [DB12]
@@ -178,7 +184,8 @@ signatures:
     now:
       - 'Keep a copy: `cp -a /var/lib/mysql /var/lib/mysql.copy`. A redo log that was moved away: put it back'
       - <<database.member>>
-      - 'Otherwise restore a backup. Last resort: `innodb_force_recovery=6`, dump, load into a new directory; the last writes are lost and rows may be wrong'
+      - destructive: <<risk.repair>>
+        do: 'Otherwise restore a backup. Last resort: `innodb_force_recovery=6`, dump, load into a new directory; the last writes are lost and rows may be wrong'
     prevent: Never delete ib_logfile0; copy with mariadb-backup and prepare the copy.
     source: 'MariaDB: storage/innobase/log/log0recv.cc, storage/innobase/os/os0file.cc'
     matches:
@@ -208,7 +215,8 @@ signatures:
     meaning: The size was changed in the file; MySQL up to 5.5 and MariaDB up to 5.5 do not change it by themselves.
     now:
       - 'Write the old size again: `innodb_log_file_size` in bytes is the size of the file (`ls -l /var/lib/mysql/ib_logfile0`); start'
-      - 'To change it: stop the server in order (`innodb_fast_shutdown = 0`), check that its log says "Shutdown complete" (else this loses data), move both log files away but never ibdata1, write the new size, start'
+      - destructive: <<risk.writes>>
+        do: 'To change it: stop the server in order (`innodb_fast_shutdown = 0`), check that its log says "Shutdown complete" (else this loses data), move both log files away but never ibdata1, write the new size, start'
     prevent: A newer release does it by itself.
     source: 'MySQL 5.5 manual: Changing the number or size of InnoDB log files'
     matches:
@@ -226,7 +234,8 @@ signatures:
     symptom: Tables may be damaged; the server may crash later.
     meaning: Mostly files were copied while the server ran, a power cut lost writes, or ib_logfile0 was deleted or taken from elsewhere.
     now:
-      - 'While other Galera members are healthy: stop this one, move its data directory aside, make an empty one for mysql and start it; it takes a full copy'
+      - destructive: <<risk.member>>
+        do: 'While other Galera members are healthy: stop this one, move its data directory aside, make an empty one for mysql and start it; it takes a full copy'
       - 'Alone: `mariadb-dump --all-databases`, keep the old data directory, and load the dump into a new one'
     prevent: Copies by mariadb-backup, never by cp from a running server.
     source: 'MariaDB manual: InnoDB recovery; storage/innobase/buf/buf0buf.cc'
@@ -245,8 +254,10 @@ signatures:
     symptom: The database does not start on this host.
     meaning: 'It crashed or was copied while it committed, and the binary log or tc.log that says how they ended is gone: deleted, or not copied.'
     now:
-      - 'Put deleted binary logs back if you can. While other Galera members are healthy: move the data directory aside and let this one take a full copy'
-      - 'Otherwise, after a copy of the directory, once: `sudo -u mysql mysqld --tc-heuristic-recover=ROLLBACK`. It ends by itself and those writes are lost; then start as usual'
+      - destructive: <<risk.member>>
+        do: 'Put deleted binary logs back if you can. While other Galera members are healthy: move the data directory aside and let this one take a full copy'
+      - destructive: <<risk.writes>>
+        do: 'Otherwise, after a copy of the directory, once: `sudo -u mysql mysqld --tc-heuristic-recover=ROLLBACK`. It ends by itself and those writes are lost; then start as usual'
     prevent: Remove binary logs with PURGE BINARY LOGS only.
     source: 'MariaDB: sql/handler.cc'
     matches:
@@ -273,7 +284,8 @@ signatures:
     meaning: 'Mostly tc.log is empty or damaged: the disk was full, or the server was killed (a container is given 10 s to stop). With log_bin the binary log takes its place, and is missing or not readable. "You must enable all engines" also comes when a new release starts on files that were not closed in order.'
     now:
       - '`df -h /var/lib/mysql`: make room first'
-      - With the server stopped, copy the data directory; then `mv /var/lib/mysql/tc.log /root/` and start it. Transactions that were just being committed may be lost
+      - destructive: <<risk.writes>>
+        do: With the server stopped, copy the data directory; then `mv /var/lib/mysql/tc.log /root/` and start it. Transactions that were just being committed may be lost
       - 'Still refused after an upgrade: start the old release once, stop it in order, then the new one'
     prevent: 'Time to stop: `docker stop -t 300`, `TimeoutStopSec=infinity`.'
     source: 'MariaDB manual: Transaction coordinator log, bad magic header'

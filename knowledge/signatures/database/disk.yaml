@@ -12,7 +12,8 @@ signatures:
     meaning: The disk of the data directory or of tmpdir is full. Else innodb_data_file_path has a `max:`, or a MEMORY table has reached max_heap_table_size.
     now:
       - '`mariadb -e "select @@datadir, @@tmpdir, @@innodb_data_file_path"`, and `df -h` of both'
-      - 'Binary logs often fill it. `PURGE BINARY LOGS BEFORE NOW() - INTERVAL 3 DAY` deletes them for good: replicas and restores may need them'
+      - destructive: <<risk.binary-logs>>
+        do: 'Binary logs often fill it. `PURGE BINARY LOGS BEFORE NOW() - INTERVAL 3 DAY` deletes them for good: replicas and restores may need them'
     prevent: Alert on free space; archive deleted rows regularly.
     source: 'MariaDB: sql/share/errmsg-utf8.txt'
     matches:
@@ -39,7 +40,8 @@ signatures:
     meaning: The file system of `tmpdir` or of the data is full, perhaps only while one large query runs.
     now:
       - '`mariadb -e "select @@tmpdir, @@datadir"`; `df -h` and `df -i` of both'
-      - Make room, or set `tmpdir` to a larger disk. Remove binary logs only with `PURGE BINARY LOGS`
+      - destructive: <<risk.binary-logs>>
+        do: Make room, or set `tmpdir` to a larger disk. Remove binary logs only with `PURGE BINARY LOGS`
     prevent: Watch both disks, and let binary logs expire.
     source: 'MariaDB: sql/share/errmsg-utf8.txt; https://github.com/mariadb-corporation/mysql-wsrep/issues/281'
     matches:
@@ -61,7 +63,8 @@ signatures:
     meaning: Mostly binary logs have filled the disk. The server goes on by itself when there is room.
     now:
       - '`df -h; du -sh /var/lib/mysql/* | sort -h | tail`; free other files, or grow the volume'
-      - Then `PURGE BINARY LOGS BEFORE …`, not those that a replica still needs. Never delete ibdata1 or ib_logfile0
+      - destructive: <<risk.binary-logs>>
+        do: Then `PURGE BINARY LOGS BEFORE …`, not those that a replica still needs. Never delete ibdata1 or ib_logfile0
     prevent: Set expire_logs_days.
     source: MariaDB mysys/errors.c
     audit: [DB30]
@@ -81,7 +84,8 @@ signatures:
     meaning: Binary logs, a general log or dumps have filled it, or a disk that should be mounted there is not.
     now:
       - '`df -h /var/lib/mysql; du -xh /var | sort -h | tail`; make room outside of the data first'
-      - 'Leave ibdata1 and ib_logfile0 alone. When it runs: `PURGE BINARY LOGS BEFORE NOW() - INTERVAL 3 DAY`, unless a replica or a restore needs them'
+      - destructive: <<risk.binary-logs>>
+        do: 'Leave ibdata1 and ib_logfile0 alone. When it runs: `PURGE BINARY LOGS BEFORE NOW() - INTERVAL 3 DAY`, unless a replica or a restore needs them'
     prevent: Set expire_logs_days.
     source: 'MariaDB: debian/mariadb-server.mariadb.init'
     audit: [DB30]

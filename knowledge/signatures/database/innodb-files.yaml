@@ -101,7 +101,8 @@ signatures:
     now:
       - 'Do not delete more, whatever the message advises: put the files or the old options back'
       - 'Gone for good: a member of Galera takes a full copy into an empty directory; else restore a backup'
-      - 'Only for a new MySQL that never held data: empty the directory, then `mysqld --initialize --user=mysql`'
+      - destructive: <<risk.deletion>>
+        do: 'Only for a new MySQL that never held data: empty the directory, then `mysqld --initialize --user=mysql`'
     prevent: 'ibdata1 is no log: never delete it to make room.'
     source: MariaDB 11.8, tried
     matches:
@@ -121,8 +122,10 @@ signatures:
     symptom: The database does not start, or a table cannot be read.
     meaning: A full disk, a copy that broke off or a first start that was killed left it so.
     now:
-      - Copy the data directory aside. Then restore the backup; a member of Galera can take a full copy from another that is Synced
-      - 'A new installation with nothing to lose: begin with an empty data directory'
+      - destructive: <<risk.writes>>
+        do: Copy the data directory aside. Then restore the backup; a member of Galera can take a full copy from another that is Synced
+      - destructive: <<risk.deletion>>
+        do: 'A new installation with nothing to lose: begin with an empty data directory'
     prevent: Let the first start run to its end.
     source: MariaDB storage/innobase/os/os0file.cc
     matches:
@@ -141,7 +144,8 @@ signatures:
     meaning: 'innodb_data_file_path was changed, or the files come from a server with another one. "0 pages": the file is empty, since a first start broke off on a full disk, NFS or a shared folder.'
     now:
       - Write the old value back, as the message has it ("ibdata1:NUMBERM:autoextend")
-      - 'Do not delete the file: all tables depend on it. Only after a failed first start: mend the disk, empty the directory, start anew'
+      - destructive: <<risk.deletion>>
+        do: 'Do not delete the file: all tables depend on it. Only after a failed first start: mend the disk, empty the directory, start anew'
     prevent: Never change it on a server with data.
     source: 'MariaDB manual: innodb_data_file_path'
     matches:
@@ -171,7 +175,8 @@ signatures:
     now:
       - '`ls -l /var/lib/mysql/DATABASE`: put the file back, owned by mysql'
       - <<database.member>>
-      - Otherwise restore a backup. `innodb_force_recovery=1` starts without the table and discards its pending changes for good
+      - destructive: <<risk.repair>>
+        do: Otherwise restore a backup. `innodb_force_recovery=1` starts without the table and discards its pending changes for good
     prevent: Drop databases with SQL, not with rm.
     source: 'MariaDB: storage/innobase/log/log0recv.cc, storage/innobase/fil/fil0fil.cc'
     matches:
@@ -198,7 +203,8 @@ signatures:
     meaning: Mostly ibdata1 was deleted or replaced while the .ibd files stayed, or the directory of a database was copied within the data directory or from another server.
     now:
       - Keep a copy of the directory. Move the copied database out of it, or put the old ibdata1 back
-      - Else start with `innodb_force_recovery=1`, dump, and load into a new directory
+      - destructive: <<risk.repair>>
+        do: Else start with `innodb_force_recovery=1`, dump, and load into a new directory
     prevent: Move databases by dumps.
     source: 'MariaDB: storage/innobase/fsp/fsp0file.cc; published notes of operators'
     matches:
@@ -218,7 +224,8 @@ signatures:
     meaning: IMPORT TABLESPACE needs a table with the same columns, indexes and ROW_FORMAT. After DISCARD the table has no data until an import works.
     now:
       - Keep a copy of the .ibd file. Make the empty table anew with the ROW_FORMAT that the message names
-      - '`ALTER TABLE NAME DISCARD TABLESPACE;`, which deletes its present file; copy .ibd and .cfg in, owned by mysql; `ALTER TABLE NAME IMPORT TABLESPACE;`'
+      - destructive: <<risk.deletion>>
+        do: '`ALTER TABLE NAME DISCARD TABLESPACE;`, which deletes its present file; copy .ibd and .cfg in, owned by mysql; `ALTER TABLE NAME IMPORT TABLESPACE;`'
     prevent: Move tables by dump.
     source: MariaDB sql/share/errmsg-utf8.txt
     matches:

@@ -137,7 +137,8 @@ signatures:
     meaning: 'Only the result: the error above it is the cause. Usual ones: files left by an earlier try, another owner, an unknown option, data of MariaDB or of another release, a changed lower_case_table_names.'
     now:
       - Mend the first error of this start
-      - 'Only if this server never held data: move everything in the directory aside before the next start'
+      - destructive: <<risk.deletion>>
+        do: 'Only if this server never held data: move everything in the directory aside before the next start'
     prevent: Pin the release.
     source: https://github.com/docker-library/mysql/issues/1082
     matches:
@@ -156,7 +157,8 @@ signatures:
     symptom: The database does not start on this host.
     meaning: 'The very first start was killed before it was done, often by a liveness probe or for want of memory. With old data: the redo log was deleted after a crash.'
     now:
-      - 'No data yet: empty the directory or remove the volume, give the first start more time, and start again'
+      - destructive: <<risk.deletion>>
+        do: 'No data yet: empty the directory or remove the volume, give the first start more time, and start again'
       - 'With data: put the redo log back, or restore a backup'
     prevent: A start-up probe that waits for the first start.
     source: published notes of operators

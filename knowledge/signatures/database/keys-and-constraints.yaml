@@ -95,9 +95,11 @@ signatures:
     meaning: The table in the brackets still has rows that point at it. Rows that were marked as deleted by hand leave such children behind.
     now:
       - Remove the dependent things first, by the API where it can
-      - 'Old rows: `nova-manage db archive_deleted_rows --until-complete`, `cinder-manage db purge DAYS`'
+      - destructive: <<risk.deletion>>
+        do: 'Old rows: `nova-manage db archive_deleted_rows --until-complete`, `cinder-manage db purge DAYS`'
       - By hand only after a backup, the children first; with foreign_key_checks off, orphans stay
-      - 'TRUNCATE is refused even if no row points at the table: use DELETE. An index or column that a key needs: `ALTER TABLE NAME DROP FOREIGN KEY KEY_NAME;` first'
+      - destructive: <<risk.records>>
+        do: 'TRUNCATE is refused even if no row points at the table: use DELETE. An index or column that a key needs: `ALTER TABLE NAME DROP FOREIGN KEY KEY_NAME;` first'
     prevent: Do not edit the tables of services.
     source: MariaDB sql/derror.cc; MariaDB scripts/fill_help_tables.sql; MariaDB sql/share/errmsg-utf8.txt
     matches:

@@ -16,7 +16,8 @@ signatures:
     now:
       - 'On each: `SELECT member_host, member_state FROM performance_schema.replication_group_members; SELECT @@gtid_executed;`'
       - "Some are ONLINE: `cluster.rejoinInstance()`, or the charm's action `rejoin-instance`"
-      - 'None is: `dba.rebootClusterFromCompleteOutage()`, or the action `reboot-cluster-from-complete-outage`, on the one with the most transactions; another loses writes'
+      - destructive: <<risk.bootstrap>>
+        do: 'None is: `dba.rebootClusterFromCompleteOutage()`, or the action `reboot-cluster-from-complete-outage`, on the one with the most transactions; another loses writes'
     prevent: Restart one instance at a time.
     source: charm-mysql-innodb-cluster src/lib/charm/openstack/mysql_innodb_cluster.py; mysql-shell modules/adminapi/common/preconditions.cc
     matches:

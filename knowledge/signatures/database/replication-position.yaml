@@ -116,7 +116,8 @@ signatures:
     meaning: 'The files are named after the host: it was renamed, or the data come from another. Or a crash or a full disk cut the file.'
     now:
       - '`SHOW SLAVE STATUS\G`: write down Relay_Master_Log_File and Exec_Master_Log_Pos; the source must still have that file'
-      - '`STOP SLAVE; RESET SLAVE;`, which drops the relay logs and the position; then `CHANGE MASTER TO` with those two values (with GTIDs: without them), and `START SLAVE;`'
+      - destructive: <<risk.binary-logs>>
+        do: '`STOP SLAVE; RESET SLAVE;`, which drops the relay logs and the position; then `CHANGE MASTER TO` with those two values (with GTIDs: without them), and `START SLAVE;`'
       - 'It stops at the same place again: try that file of the source with `mariadb-binlog`. If it is damaged, load the replica anew'
     prevent: Set `relay_log` to a fixed name, and `relay_log_recovery = ON`.
     source: MariaDB sql/rpl_rli.cc; MariaDB sql/share/errmsg-utf8.txt
@@ -142,7 +143,8 @@ signatures:
     symptom: The replica gets no changes.
     meaning: '1236: the binary log was purged (expire_logs_days), its name or position in CHANGE MASTER is wrong, the source crashed, or an event exceeds max_allowed_packet. "info structure": the relay logs were deleted, or bear an old host name.'
     now:
-      - '`SHOW BINARY LOGS` on the source. Still there: `STOP SLAVE`, note Relay_Master_Log_File and Exec_Master_Log_Pos of `SHOW SLAVE STATUS`; `RESET SLAVE` forgets them. Then `CHANGE MASTER TO` that place, `START SLAVE`'
+      - destructive: <<risk.binary-logs>>
+        do: '`SHOW BINARY LOGS` on the source. Still there: `STOP SLAVE`, note Relay_Master_Log_File and Exec_Master_Log_Pos of `SHOW SLAVE STATUS`; `RESET SLAVE` forgets them. Then `CHANGE MASTER TO` that place, `START SLAVE`'
       - 'Gone: make the replica anew from a backup'
     prevent: Keep binary logs longer than a replica may be away; give relay_log a fixed name.
     source: 'MariaDB: sql/share/errmsg-utf8.txt'
@@ -202,7 +204,8 @@ signatures:
     symptom: Replication stops.
     meaning: In gtid_strict_mode the numbers of one domain must rise. Two servers wrote with the same gtid_domain_id.
     now:
-      - Find the stray change in the binary log of the replica; the safe cure is a new copy from the source, which drops it
+      - destructive: <<risk.member>>
+        do: Find the stray change in the binary log of the replica; the safe cure is a new copy from the source, which drops it
       - Servers that both take writes need each their own `gtid_domain_id`
     prevent: Set read_only on replicas.
     source: MariaDB sql/share/errmsg-utf8.txt
@@ -222,7 +225,8 @@ signatures:
     meaning: '"parse": MariaDB writes DOMAIN-SERVER-NUMBER, such as 0-1-42, not the UUID:NUMBER of MySQL. Else the binary log of this server has writes of its own, often from loading the dump.'
     now:
       - '`SELECT @@gtid_binlog_pos, @@gtid_slave_pos;`'
-      - 'Only on a new replica whose binary logs nobody needs: `RESET MASTER;`, set the position, and use `MASTER_USE_GTID = slave_pos`'
+      - destructive: <<risk.binary-logs>>
+        do: 'Only on a new replica whose binary logs nobody needs: `RESET MASTER;`, set the position, and use `MASTER_USE_GTID = slave_pos`'
     prevent: Load a dump with `SET sql_log_bin = 0`.
     source: MariaDB sql/sql_repl.cc; seen with MariaDB 11.8
     matches:

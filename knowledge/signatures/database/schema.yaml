@@ -29,7 +29,8 @@ signatures:
     symptom: A script or a step of a guide stops.
     meaning: 'The step ran before, or on another member of Galera: each statement holds for all. A directory of that name in the data directory counts as a database too.'
     now:
-      - Go on with the next step, or write `CREATE DATABASE IF NOT EXISTS` and `DROP DATABASE IF EXISTS`
+      - '"database exists": it may be in use, so keep it and go on with the next step. In scripts write `CREATE DATABASE IF NOT EXISTS`'
+      - '"database doesn''t exist": there is nothing to remove. Check the name with `SHOW DATABASES`'
     prevent: Make databases once, on one member.
     source: MariaDB scripts/fill_help_tables.sql
     matches:
@@ -94,7 +95,8 @@ signatures:
     meaning: The table migrate_version is missing or empty. The service made its tables by itself, a dump was loaded in part, or `connection` names another database.
     now:
       - Check `connection`, then run `db sync`
-      - 'A new installation with nothing to lose: drop the database, make it anew, and run `db sync` before the service starts'
+      - destructive: <<risk.deletion>>
+        do: 'A new installation with nothing to lose: drop the database, make it anew, and run `db sync` before the service starts'
       - 'With data: load migrate_version from the backup'
     prevent: Run `db sync` before the first start.
     source: oslo.db 1.7.0 oslo_db/sqlalchemy/migration.py; oslo.db 1.7.0 oslo.db/locale/oslo.db.pot
@@ -132,7 +134,8 @@ signatures:
     symptom: If it is `db sync`, it fails at the same step each time, and the new release does not start.
     meaning: 'Where something exists already or is missing, mostly a migration had broken off halfway. The database does not take changes of tables back: a run that ended early, or two that ran at once, left part of a step behind. A proxy that sends the statements of one run to several members does the same. "Already exists" at the very first step, with old data: releases were skipped, and the new one no longer knows the old migrations; go through those between.'
     now:
-      - 'A fresh installation with nothing to lose: drop the database, make it anew, `db sync` once, on one host'
+      - destructive: <<risk.deletion>>
+        do: 'A fresh installation with nothing to lose: drop the database, make it anew, `db sync` once, on one host'
       - 'With data: take back by hand what the message names (drop the new table, column or index), when it is empty, then `db sync`; a backup first'
     prevent: '`db sync` on one host only, with a backup before.'
     source: 'MariaDB: sql/share/errmsg-utf8.txt: 1050, 1060, 1061, 1068, 1091; MariaDB: statements that cause an implicit commit'

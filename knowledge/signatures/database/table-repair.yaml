@@ -19,7 +19,8 @@ signatures:
     meaning: 'Mostly a MyISAM or Aria table was open in a crash. These kinds are not replicated by Galera either. "Incorrect information in file" for many tables means that InnoDB did not start: see its first error.'
     now:
       - '`df -h`: a full disk is a usual cause, and a repair needs room'
-      - 'Copy the files of the table first: a repair can drop rows. Then `mariadb -e "REPAIR TABLE DATABASE.TABLE"`'
+      - destructive: <<risk.repair>>
+        do: 'Copy the files of the table first: a repair can drop rows. Then `mariadb -e "REPAIR TABLE DATABASE.TABLE"`'
       - 'An InnoDB table cannot be repaired so: dump and load it, or restore it'
       - 'A MyISAM table of a service, afterwards: `ALTER TABLE ... ENGINE=InnoDB`'
     prevent: InnoDB for all tables of services.
@@ -47,7 +48,8 @@ signatures:
     meaning: The buffer for sorting is too small, or tmpdir or the data directory has no room for a copy.
     now:
       - 'Copy the files of the table first: a repair can drop rows'
-      - '`SET SESSION myisam_sort_buffer_size=1073741824; REPAIR TABLE NAME;` (Aria: aria_sort_buffer_size); `df -h /tmp /var/lib/mysql`'
+      - destructive: <<risk.repair>>
+        do: '`SET SESSION myisam_sort_buffer_size=1073741824; REPAIR TABLE NAME;` (Aria: aria_sort_buffer_size); `df -h /tmp /var/lib/mysql`'
     prevent: Convert such tables to InnoDB.
     source: MariaDB storage/maria/ma_sort.c; MariaDB sql/sql_base.cc
     matches:
@@ -66,7 +68,8 @@ signatures:
     meaning: A crash, a full disk or a copy of a running server cut its index file.
     now:
       - Copy the data directory first. Take the table from a backup
-      - 'Without one, for MyISAM: `REPAIR TABLE NAME USE_FRM;`, which can lose rows; for a table of mysql start with `--skip-grant-tables --skip-networking`'
+      - destructive: <<risk.repair>>
+        do: 'Without one, for MyISAM: `REPAIR TABLE NAME USE_FRM;`, which can lose rows; for a table of mysql start with `--skip-grant-tables --skip-networking`'
     prevent: Copy files only with the server stopped.
     source: MariaDB sql/handler.cc
     instead: [database.system-tables-missing]
@@ -150,7 +153,8 @@ signatures:
     now:
       - '`pgrep -a "mysqld|mariadbd"; df -h /var/lib/mysql; ls -l /var/lib/mysql/aria_log*`'
       - 'Another server runs: stop it. The owner is wrong: `chown -R mysql:mysql /var/lib/mysql`'
-      - '"Aria recovery failed": with no server running, copy the data directory, move aria_log.0* away and run `aria_chk -r` as mysql on the .MAI files. The last changes of Aria tables, such as accounts, can be lost'
+      - destructive: <<risk.writes>>
+        do: '"Aria recovery failed": with no server running, copy the data directory, move aria_log.0* away and run `aria_chk -r` as mysql on the .MAI files. The last changes of Aria tables, such as accounts, can be lost'
     prevent: Stop the server before its files are copied.
     source: MariaDB sql/mysqld.cc
     vague: true
@@ -179,8 +183,10 @@ signatures:
     meaning: 'System tables are kept in Aria; a power cut, a full disk or a copy left its log damaged or incomplete. If the control file cannot be opened or made, nothing may be damaged: the directory does not belong to mysql, or its disk is full or read-only.'
     now:
       - First `ls -l /var/lib/mysql/aria_log*; df -h /var/lib/mysql`; `pgrep -a "mysqld|mariadbd"` must show no server
-      - Copy the data directory, as the last changes of accounts may be lost. Then `mkdir /root/aria; mv /var/lib/mysql/aria_log* /root/aria/; systemctl start mariadb`
-      - Then `mariadb-check --all-databases --auto-repair`
+      - destructive: <<risk.writes>>
+        do: Copy the data directory, as the last changes of accounts may be lost. Then `mkdir /root/aria; mv /var/lib/mysql/aria_log* /root/aria/; systemctl start mariadb`
+      - destructive: <<risk.repair>>
+        do: Then `mariadb-check --all-databases --auto-repair`
     prevent: Stop the server before its files are copied.
     source: 'MariaDB manual: Aria storage engine; storage/maria/ma_recovery.c'
     matches:

@@ -72,7 +72,8 @@ signatures:
     meaning: A file debian-VERSION.flag in /var/lib/mysql tells of MariaDB where MySQL is being installed, or of a newer version.
     now:
       - 'The data matter: install the server that wrote them again, make a dump, and load that into the new one'
-      - 'They do not: `mv /var/lib/mysql /var/lib/mysql.old; rm -f /etc/mysql/FROZEN`, then install or `dpkg-reconfigure` the server package again'
+      - destructive: <<risk.member>>
+        do: 'They do not: `mv /var/lib/mysql /var/lib/mysql.old; rm -f /etc/mysql/FROZEN`, then install or `dpkg-reconfigure` the server package again'
     prevent: Change between MySQL and MariaDB, or go back a version, by a dump only.
     source: https://github.com/sous-chefs/mariadb/issues/114; https://github.com/MichaIng/DietPi/issues/762; published notes of operators
     matches:

@@ -73,7 +73,8 @@ signatures:
     symptom: stack.sh ends while it installs a plugin.
     meaning: '`enable_plugin` without a branch takes master, while DevStack is on a stable branch; or /opt/stack holds checkouts of an earlier run.'
     now:
-      - '`enable_plugin NAME URL BRANCH` with the branch of DevStack; `RECLONE=yes` for one run, which drops your changes in the checkouts'
+      - destructive: <<risk.deletion>>
+        do: '`enable_plugin NAME URL BRANCH` with the branch of DevStack; `RECLONE=yes` for one run, which drops your changes in the checkouts'
     prevent: One branch for everything.
     source: 'devstack: inc/python'
     matches:

@@ -14,7 +14,8 @@ signatures:
     now:
       - '`journalctl -u "devstack@*" -p warning -n 50`, and the log of Apache: the first error'
       - Right `HOST_IP` in local.conf, and it in `no_proxy`; `chmod +x /opt/stack`
-      - '`./unstack.sh; ./clean.sh`, reboot, `./stack.sh`. This deletes all instances, volumes and databases of this DevStack'
+      - destructive: <<risk.cluster>>
+        do: '`./unstack.sh; ./clean.sh`, reboot, `./stack.sh`. This deletes all instances, volumes and databases of this DevStack'
     prevent: '`./unstack.sh` before each new run.'
     source: 'devstack: lib/keystone, lib/glance, lib/nova; published notes of operators'
     matches:
@@ -69,7 +70,8 @@ signatures:
     symptom: stack.sh ends near its end.
     meaning: 'The answer of Neutron stands a few lines above. Usual: the ranges in local.conf overlap or `PUBLIC_NETWORK_GATEWAY` lies outside `FLOATING_RANGE`; the physical network or the tenant network type is not set up; `http_proxy` catches the request; or Neutron has ended.'
     now:
-      - '`journalctl -u "devstack@q-*" -u "devstack@neutron*" -p warning`; correct local.conf; `./unstack.sh; ./stack.sh`, which deletes the data of this DevStack'
+      - destructive: <<risk.cluster>>
+        do: '`journalctl -u "devstack@q-*" -u "devstack@neutron*" -p warning`; correct local.conf; `./unstack.sh; ./stack.sh`, which deletes the data of this DevStack'
     prevent: Begin with the smallest local.conf.
     source: 'devstack: lib/neutron_plugins/services/l3'
     matches:
@@ -88,7 +90,8 @@ signatures:
     meaning: 'OVN is the default now, and local.conf enables agents of Open vSwitch from an older guide. A missing socket: an earlier run left files or links behind.'
     now:
       - 'Take q-agt and q-l3 out of local.conf; or stay with Open vSwitch: `Q_AGENT=openvswitch`, and disable the services of OVN'
-      - 'Socket: `./unstack.sh; ./clean.sh`, remove /var/run/ovn, `./stack.sh`. This deletes all data of this DevStack'
+      - destructive: <<risk.cluster>>
+        do: 'Socket: `./unstack.sh; ./clean.sh`, remove /var/run/ovn, `./stack.sh`. This deletes all data of this DevStack'
     prevent: A local.conf from the guide of this branch.
     source: 'devstack: lib/neutron_plugins/ovn_agent; published notes of operators'
     matches:
@@ -106,7 +109,8 @@ signatures:
     symptom: stack.sh stops at once.
     meaning: The screen session of the run before is still there.
     now:
-      - '`screen -x stack` shows it. To begin anew: `./unstack.sh; ./stack.sh`, which deletes all data of this DevStack'
+      - destructive: <<risk.cluster>>
+        do: '`screen -x stack` shows it. To begin anew: `./unstack.sh; ./stack.sh`, which deletes all data of this DevStack'
     prevent: Run unstack.sh before each new run.
     source: 'devstack 3a6ef48a: stack.sh'
     matches:
@@ -127,7 +131,8 @@ signatures:
       - '`sudo systemctl restart "devstack@*"`'
       - 'Floating addresses: `sudo ip link set br-ex up; sudo ip addr add 172.24.4.1/24 dev br-ex` (with the default range)'
       - 'Volumes: `sudo losetup -f FILE` for the backing file in /opt/stack/data, if `losetup -a` lacks it; restart devstack@c-vol'
-      - 'Last resort: `./unstack.sh; ./stack.sh` builds it anew, and deletes all its data'
+      - destructive: <<risk.cluster>>
+        do: 'Last resort: `./unstack.sh; ./stack.sh` builds it anew, and deletes all its data'
     prevent: Suspend the machine instead, or use a deployer for clouds that last.
     source: 'devstack: doc/source/systemd.rst'
     matches:

@@ -226,7 +226,8 @@ signatures:
     symptom: '`kolla-ansible destroy` stops.'
     meaning: Instances, or other virtual machines of this host, still run.
     now:
-      - '`pgrep -a qemu`; stop or delete the instances, then repeat'
+      - destructive: <<risk.deletion>>
+        do: '`pgrep -a qemu`; stop or delete the instances, then repeat'
     prevent: Empty the hosts first.
     source: 'kolla-ansible: tools/cleanup-containers'
     matches:

@@ -122,7 +122,8 @@ signatures:
     now:
       - '"Not synced": read `wsrep_local_state_comment` and `wsrep_cluster_status` on each member, wait for the transfer, and run again. No recovery while a member is Primary: it stops them all'
       - 'No member runs, or none is Primary: `kolla-ansible mariadb-recovery -i INVENTORY` (up to 2024.1: `mariadb_recovery`)'
-      - 'It fails: stop the container mariadb on all hosts, which Kolla then leaves to you, and copy its volume. Add `-e mariadb_recover_inventory_name=HOST`, the one with the highest last "Recovered position" in mariadb.log. Any other loses writes'
+      - destructive: <<risk.bootstrap>>
+        do: 'It fails: stop the container mariadb on all hosts, which Kolla then leaves to you, and copy its volume. Add `-e mariadb_recover_inventory_name=HOST`, the one with the highest last "Recovered position" in mariadb.log. Any other loses writes'
     prevent: Stop members one after the other, start the last one first.
     source: 'kolla-ansible: ansible/roles/mariadb/tasks/lookup_cluster.yml, recover_cluster.yml'
     matches:
@@ -150,7 +151,8 @@ signatures:
       - '`docker ps -a; ss -ltnp | grep 3306`; /var/log/kolla/mariadb/mariadb.log'
       - 'One host: `enable_haproxy: "no"` needs `enable_proxysql: "no"` too; remove the container proxysql, deploy again'
       - '`kolla_internal_vip_address` in globals.yml: set, free, and in the network of `network_interface`'
-      - 'A cloud that ran, and all its members were stopped: copy the volume mariadb, then `kolla-ansible mariadb-recovery` (older: `mariadb_recovery`). Removing that volume deletes the databases'
+      - destructive: <<risk.bootstrap>>
+        do: 'A cloud that ran, and all its members were stopped: copy the volume mariadb, then `kolla-ansible mariadb-recovery` (older: `mariadb_recovery`). Removing that volume deletes the databases'
     prevent: '`kolla-ansible prechecks` first.'
     source: 'kolla-ansible: ansible/roles/prechecks; published notes of operators'
     matches:
@@ -169,8 +171,10 @@ signatures:
     symptom: The prechecks of an upgrade stop at RabbitMQ.
     meaning: 'The new release uses quorum queues and streams. Existing queues cannot change their kind: they have to be removed while no service runs.'
     now:
-      - 'Plan a break of the APIs, and follow "High Availability" in the RabbitMQ guide of Kolla Ansible: stop the services, `kolla-ansible genconfig`, `kolla-ansible rabbitmq-reset-state`, deploy them again'
-      - '`rabbitmq-reset-state` erases all queues and messages, and users that were made by hand: save `rabbitmqctl export_definitions FILE` first'
+      - destructive: <<risk.broker>>
+        do: 'Plan a break of the APIs, and follow "High Availability" in the RabbitMQ guide of Kolla Ansible: stop the services, `kolla-ansible genconfig`, `kolla-ansible rabbitmq-reset-state`, deploy them again'
+      - destructive: <<risk.broker>>
+        do: '`rabbitmq-reset-state` erases all queues and messages, and users that were made by hand: save `rabbitmqctl export_definitions FILE` first'
     prevent: Change the kind of the queues before the upgrade.
     source: 'kolla-ansible: ansible/roles/rabbitmq/tasks/precheck.yml'
     matches:

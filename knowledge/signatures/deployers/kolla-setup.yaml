@@ -218,7 +218,8 @@ signatures:
     meaning: '`enable_cinder` needs a backend in globals.yml, and for LVM a volume group that Kolla does not make.'
     now:
       - 'globals.yml: `enable_cinder_backend_lvm: "yes"` (or that for NFS or Ceph)'
-      - 'LVM, on each storage host, with an empty disk: `vgcreate cinder-volumes /dev/DISK`; or name an existing group in `cinder_volume_group`'
+      - destructive: <<risk.disk>>
+        do: 'LVM, on each storage host, with an empty disk: `vgcreate cinder-volumes /dev/DISK`; or name an existing group in `cinder_volume_group`'
     prevent: Prepare the storage before `prechecks`.
     source: published notes of operators
     matches:

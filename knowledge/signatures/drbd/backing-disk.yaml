@@ -117,7 +117,8 @@ signatures:
     meaning: 'With "Local IO failed" the disk below gave an I/O error. Without it, it may have been detached: DRBD 8 writes the same at `drbdadm detach`. DRBD reads and writes at the peer from now on.'
     now:
       - '`dmesg -T | grep -i -e error -e reset`; `smartctl -a DISK`'
-      - 'New disk: `drbdadm create-md RES; drbdadm attach RES`'
+      - destructive: <<risk.local-replica>>
+        do: 'New disk: `drbdadm create-md RES; drbdadm attach RES`'
     prevent: '`on-io-error detach` (the default since 8.4) and watched disks.'
     source: 'DRBD: drbd/drbd_main.c, drbd_int.h'
     matches:
@@ -140,7 +141,8 @@ signatures:
     meaning: A client or tie breaker has none by design (`disk none`). Else the disk failed and was detached, its device is not there (LVM not active, other name) or is in use, or it has no metadata.
     now:
       - '`drbdsetup status RES --verbose`: `client:yes` is by design'
-      - 'Else: `dmesg -T | grep -iE "drbd|i/o error"; lsblk`; `drbdadm attach RES`; a new disk: `drbdadm create-md RES` first'
+      - destructive: <<risk.local-replica>>
+        do: 'Else: `dmesg -T | grep -iE "drbd|i/o error"; lsblk`; `drbdadm attach RES`; a new disk: `drbdadm create-md RES` first'
     prevent: Names below /dev/disk/by-id or LVM.
     source: 'LINBIT/linbit-documentation: UG9/en/drbd-troubleshooting.adoc; drbdsetup(8)'
     vague: true
@@ -162,7 +164,8 @@ signatures:
     meaning: The disk failed and was detached, its device is not there (LVM not active, other name) or is in use, or it has no metadata. In `ds:` this host stands first, the peer second.
     now:
       - '`dmesg -T | grep -iE "drbd|i/o error"`; `lsblk`: is the device of the resource there?'
-      - '`drbdadm attach RES`; a new disk: `drbdadm create-md RES` first'
+      - destructive: <<risk.local-replica>>
+        do: '`drbdadm attach RES`; a new disk: `drbdadm create-md RES` first'
     prevent: Names below /dev/disk/by-id or LVM.
     source: 'DRBD manual: Connection states, Disk states; drbdadm(8)'
     matches:
@@ -202,7 +205,8 @@ signatures:
     symptom: There is one copy less.
     meaning: Right for a node that only gives its vote. Else its disk failed, has no metadata, or was not there when the resource came up.
     now:
-      - 'On the peer: `dmesg | grep drbd`, then `drbdadm attach RESOURCE`; a new disk needs `drbdadm create-md RESOURCE` first'
+      - destructive: <<risk.local-replica>>
+        do: 'On the peer: `dmesg | grep drbd`, then `drbdadm attach RESOURCE`; a new disk needs `drbdadm create-md RESOURCE` first'
     prevent: Watch the disk states of all hosts.
     source: 'drbdsetup(8): status'
     matches:
@@ -239,7 +243,8 @@ signatures:
     symptom: <<drbd.one-copy>>
     meaning: 'The disk or volume of one host is smaller than the resource: mostly a new one, by some megabytes.'
     now:
-      - '`blockdev --getsize64 DISK` on both; make the smaller one larger. Only while the other is UpToDate: `drbdadm create-md RES` there, which gives up this copy'
+      - destructive: <<risk.local-replica>>
+        do: '`blockdev --getsize64 DISK` on both; make the smaller one larger. Only while the other is UpToDate: `drbdadm create-md RES` there, which gives up this copy'
     prevent: Volumes of a fixed size (LVM) below DRBD, not whole disks.
     source: 'DRBD: drbd/drbd_receiver.c'
     matches:

@@ -118,7 +118,8 @@ signatures:
     symptom: The resource or its new volume does not come up.
     meaning: A volume was added in one `on` section only, or the file was changed or adjusted on one host only.
     now:
-      - Write the same volumes for all hosts, copy the file, run `drbdadm create-md RES/NUMBER` for the new volume only, then `drbdadm adjust RES` on each
+      - destructive: <<risk.local-replica>>
+        do: Write the same volumes for all hosts, copy the file, run `drbdadm create-md RES/NUMBER` for the new volume only, then `drbdadm adjust RES` on each
     prevent: Volumes in the resource, not in its hosts.
     source: 'drbd-utils: user/v9/drbdadm_postparse.c; DRBD 8.4: drbd_receiver.c'
     matches:

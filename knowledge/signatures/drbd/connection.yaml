@@ -77,7 +77,8 @@ signatures:
     meaning: 'Usually split brain: both sides were written while apart. Else settings or secrets differ, or somebody disconnected it.'
     now:
       - '`dmesg -T | grep -i drbd | tail`: "Split-Brain detected"?'
-      - 'Split brain: choose the side whose changes are lost, and copy what you need from it. There unmount, then `drbdadm secondary RES; drbdadm connect --discard-my-data RES`; on the other: `drbdadm connect RES`'
+      - destructive: <<risk.local-replica>>
+        do: 'Split brain: choose the side whose changes are lost, and copy what you need from it. There unmount, then `drbdadm secondary RES; drbdadm connect --discard-my-data RES`; on the other: `drbdadm connect RES`'
       - 'No split brain: `drbdadm adjust RES` on both'
     prevent: Fencing in DRBD and in the cluster; quorum with a third host.
     source: 'DRBD manual: Connection states, Disk states; drbdadm(8); Manual split brain recovery'

@@ -13,7 +13,8 @@ signatures:
     meaning: 'The resource is not up, as at boot before DRBD. No data or Inconsistent: the first synchronisation was never started, or there is no quorum.'
     now:
       - '`drbdadm up RESOURCE; drbdadm status`; write `noauto` for it in fstab. If it shows SyncSource or SyncTarget, just wait'
-      - 'Only for a new resource, on the one host whose data shall count: `drbdadm primary --force RESOURCE`. It overwrites the disk of the peer'
+      - destructive: <<risk.peer-replica>>
+        do: 'Only for a new resource, on the one host whose data shall count: `drbdadm primary --force RESOURCE`. It overwrites the disk of the peer'
     prevent: Let Pacemaker mount it.
     source: 'DRBD: drbd/drbd_main.c, ro_open_cond; drbdsetup(8): status'
     matches:
@@ -81,7 +82,8 @@ signatures:
     meaning: None was made on /dev/drbdN, the type is wrong, or the first synchronisation went from the empty side. After a crash it may need a check.
     now:
       - '`blkid /dev/drbdN; dmesg | tail` on the Primary; `fsck -n /dev/drbdN`'
-      - 'Only if it is new and empty: mkfs on /dev/drbdN, which erases both copies'
+      - destructive: <<risk.disk>>
+        do: 'Only if it is new and empty: mkfs on /dev/drbdN, which erases both copies'
     prevent: Run mkfs once, on the Primary.
     source: https://github.com/LINBIT/drbd-utils/issues/23
     matches:
@@ -100,7 +102,8 @@ signatures:
     meaning: It was made on the backing disk, whose end now holds the metadata of DRBD; or the peer has a smaller disk.
     now:
       - 'If it is empty: make it anew on /dev/drbdN of the Primary'
-      - 'With data: back it up, then shrink it (`e2fsck -f`, `resize2fs`) or take an external meta-disk'
+      - destructive: <<risk.repair>>
+        do: 'With data: back it up, then shrink it (`e2fsck -f`, `resize2fs`) or take an external meta-disk'
     prevent: Run mkfs on /dev/drbdN only.
     source: 'Linux: fs/ext4/super.c; drbd.conf(5): meta-disk'
     matches:
@@ -120,7 +123,7 @@ signatures:
     meaning: The filter in lvm.conf must take /dev/drbd* and refuse the backing disk. A Secondary cannot be opened at all.
     now:
       - 'In /etc/lvm/lvm.conf of both hosts: `global_filter = [ "a|^/dev/drbd|", "r|^/dev/BACKING$|" ]`; rebuild the initramfs'
-      - Run pvcreate on the Primary
+      - 'On the Primary, `pvs` must now list an existing PV once, on /dev/drbdN. A duplicate PV already holds LVM data: do not initialize it again'
     prevent: Set the filter before pvcreate.
     source: The messages of LVM in Debian 13; lvm.conf(5)
     matches:

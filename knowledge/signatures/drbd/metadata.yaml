@@ -11,7 +11,8 @@ signatures:
     symptom: The resource does not come up.
     meaning: create-md was not run on this host, another device is named, the metadata is of the other release (8.4 or 9; `drbdadm create-md` offers to convert it), or something wrote over its end.
     now:
-      - 'New on this host: `drbdadm create-md RES; drbdadm up RES`: it takes the data from its peer'
+      - destructive: <<risk.local-replica>>
+        do: 'New on this host: `drbdadm create-md RES; drbdadm up RES`: it takes the data from its peer'
       - 'It ran before: check `disk` in the resource first: create-md gives up what is there'
     prevent: Internal metadata, and partitions that nobody resizes.
     source: 'DRBD: user/shared/drbdmeta.c'
@@ -33,7 +34,8 @@ signatures:
     meaning: '40: the disk holds a file system that leaves no room for the metadata. 20: the disk is busy (mounted, held by LVM or multipath, the resource is up), or has another name on this host.'
     now:
       - '`lsblk -f DISK`; `umount DISK`, and remove it from fstab; `drbdadm down RESOURCE`'
-      - 'Only if its data is not needed: `wipefs -a DISK`; else shrink the file system or take an external meta-disk'
+      - destructive: <<risk.disk>>
+        do: 'Only if its data is not needed: `wipefs -a DISK`; else shrink the file system or take an external meta-disk'
     prevent: Make the file system on /dev/drbdN, after DRBD is up.
     source: 'drbd-utils: user/shared/drbdmeta.c, drbdmeta_linux.c, shared_main.c'
     matches:
@@ -55,7 +57,8 @@ signatures:
     meaning: The disk has metadata of DRBD or other data already. Without a terminal, as under Ansible, the answer is no.
     now:
       - 'If it ran before, leave create-md out: `drbdadm up RES`'
-      - 'Only when nothing on this disk is needed: `drbdadm create-md --force RES`. Internal metadata overwrites the end of the disk'
+      - destructive: <<risk.local-replica>>
+        do: 'Only when nothing on this disk is needed: `drbdadm create-md --force RES`. Internal metadata overwrites the end of the disk'
     prevent: Run create-md once for each disk.
     source: 'drbd-utils: user/shared/drbdmeta.c'
     matches:
@@ -75,7 +78,8 @@ signatures:
     meaning: The backing device holds a file system that fills it, and internal metadata needs its end. Often mkfs was run on the backing device instead of /dev/drbdN.
     now:
       - 'To keep the data: grow the device, not the file system (`lvextend -L +SIZE`, 32 MiB for each TiB and peer, and a few more), or use `meta-disk DEVICE`'
-      - 'If it is not needed: `wipefs -a BACKING_DEVICE` destroys it; then `drbdadm create-md RESOURCE`'
+      - destructive: <<risk.disk>>
+        do: 'If it is not needed: `wipefs -a BACKING_DEVICE` destroys it; then `drbdadm create-md RESOURCE`'
     prevent: Make the file system on the DRBD device, after the metadata.
     source: 'drbd-utils: user/shared/drbdmeta.c'
     matches:
@@ -119,7 +123,8 @@ signatures:
     meaning: 'Smaller: the disk is smaller than the resource was. Unclean: the host crashed. Bitmap slots: the metadata was made for fewer peers (`--max-peers`). Error while reading: the disk fails, or the module changed (9.1.8 had such a fault).'
     now:
       - '`dmesg | grep drbd`; `blockdev --getsize64 DISK` on all hosts. Unclean: `drbdadm apply-al RES`'
-      - 'Only while another host is UpToDate: `drbdadm down RES; drbdadm create-md --max-peers=N RES; drbdadm up RES` copies everything anew'
+      - destructive: <<risk.local-replica>>
+        do: 'Only while another host is UpToDate: `drbdadm down RES; drbdadm create-md --max-peers=N RES; drbdadm up RES` copies everything anew'
     prevent: Disks of one size; metadata with room for later peers.
     source: 'drbd-utils: user/v9/drbdsetup.c; DRBD: drbd/drbd_nl.c; https://github.com/LINBIT/drbd/issues/45'
     matches:
@@ -143,7 +148,8 @@ signatures:
     meaning: After an update of the kernel its own module 8.4 is loaded in place of 9, or DRBD was upgraded. Or no metadata was ever made on this disk.
     now:
       - '`cat /proc/drbd; modinfo -F version drbd`; if the wrong module is loaded, install the right one and change nothing on the disk'
-      - 'For an upgrade, after a backup and on a Secondary that is down: `drbdadm create-md RES` offers to convert'
+      - destructive: <<risk.local-replica>>
+        do: 'For an upgrade, after a backup and on a Secondary that is down: `drbdadm create-md RES` offers to convert'
     prevent: Build the module for each new kernel before the reboot.
     source: 'drbd-utils: user/shared/drbdmeta.c; DRBD: drbd_nl.c'
     matches:
@@ -183,7 +189,8 @@ signatures:
     meaning: The numbers in the resource file were changed, or the order of its hosts where it has none. Or the disk is a clone of that of another host.
     now:
       - Write the former `node-id` for each host again, the same on all; `drbdadm adjust RES`
-      - 'A cloned disk, only while another host is UpToDate: `drbdadm create-md RES`, which gives up this copy'
+      - destructive: <<risk.local-replica>>
+        do: 'A cloned disk, only while another host is UpToDate: `drbdadm create-md RES`, which gives up this copy'
     prevent: A fixed node-id for each host.
     source: 'DRBD 9: drbd/drbd_nl.c'
     matches:
@@ -201,7 +208,8 @@ signatures:
     symptom: The command fails, and the resource stays as it is.
     meaning: It was made for fewer hosts than the resource has now.
     now:
-      - 'One host at a time, as Secondary and while another is UpToDate: `drbdadm down RES; drbdadm create-md --max-peers=N RES; drbdadm up RES`. That gives up this copy; grow the backing device first, as internal metadata gets larger'
+      - destructive: <<risk.local-replica>>
+        do: 'One host at a time, as Secondary and while another is UpToDate: `drbdadm down RES; drbdadm create-md --max-peers=N RES; drbdadm up RES`. That gives up this copy; grow the backing device first, as internal metadata gets larger'
     prevent: '`--max-peers` with a reserve at the first create-md.'
     source: 'DRBD 9: drbd/drbd_nl.c'
     matches:

@@ -209,7 +209,8 @@ signatures:
     symptom: There is no /dev/drbdN, and commands for the resource fail.
     meaning: '`drbdadm up` was not run, or it failed; or Pacemaker took the resource down when it stopped. Without /proc/drbd the module is not loaded: `modprobe drbd`.'
     now:
-      - '`drbdadm up RES` on both hosts, and read its first error; a new resource needs `drbdadm create-md RES` before'
+      - destructive: <<risk.local-replica>>
+        do: '`drbdadm up RES` on both hosts, and read its first error; a new resource needs `drbdadm create-md RES` before'
       - '"No such resource" also comes for a wrong name: `drbdadm dump` shows those that are configured'
     prevent: Let either Pacemaker or the unit of DRBD bring it up at boot.
     source: 'drbd-utils: user/v9/drbdsetup.c; https://github.com/quantum/esos/issues/129'

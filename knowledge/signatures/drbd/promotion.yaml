@@ -13,7 +13,8 @@ signatures:
     now:
       - '`drbdadm status RES` on both: who is Primary, who UpToDate'
       - 'Held open: `fuser -vm /dev/drbdN; dmsetup ls --tree | grep -B2 drbd`; a volume group on it: `vgchange -an VG`, and a filter in lvm.conf; multipathd: `blacklist { devnode "^drbd" }` in multipath.conf'
-      - 'Only for a new resource, or when the peer is surely off for good: `drbdadm primary --force RES`. What only the peer had is lost'
+      - destructive: <<risk.peer-replica>>
+        do: 'Only for a new resource, or when the peer is surely off for good: `drbdadm primary --force RES`. What only the peer had is lost'
     prevent: Pacemaker moves it, nobody by hand; `global_filter` in lvm.conf rejects the disk below.
     source: 'DRBD: drbd/drbd_strings.c'
     audit: [ST06]
@@ -35,7 +36,8 @@ signatures:
     meaning: '17, or UpToDate data: the resource is new and was never synchronised, or this copy is outdated. 11, or multiple primaries: the other host is still Primary.'
     now:
       - '`drbdadm status` on both hosts; unmount and `drbdadm secondary RESOURCE` on the other'
-      - 'Only for a new resource, on the host whose data shall stay: `drbdadm primary --force RESOURCE`. It overwrites the other side'
+      - destructive: <<risk.peer-replica>>
+        do: 'Only for a new resource, on the host whose data shall stay: `drbdadm primary --force RESOURCE`. It overwrites the other side'
     prevent: Let the first synchronisation end before Pacemaker gets the resource.
     source: 'drbd-utils: scripts/drbd.ocf, user/v9/drbdsetup.c; DRBD: drbd/drbd_main.c'
     matches:
@@ -96,7 +98,8 @@ signatures:
     meaning: A new resource is Inconsistent on both hosts until one is declared the source. Else this copy is Outdated, or its disk is not attached, and the peer with the current data is away.
     now:
       - '`drbdadm status RES` on both hosts; bring the peer back if it has the data'
-      - 'Only for a new resource, or when the peer is lost for good: `drbdadm primary --force RES` (8.3: `drbdadm -- --overwrite-data-of-peer primary RES`). This copy then overwrites the other'
+      - destructive: <<risk.peer-replica>>
+        do: 'Only for a new resource, or when the peer is lost for good: `drbdadm primary --force RES` (8.3: `drbdadm -- --overwrite-data-of-peer primary RES`). This copy then overwrites the other'
     prevent: '`drbdadm status` on all hosts before a change.'
     source: 'drbd-utils: user/v9/drbd_strings.c, scripts/drbd.ocf'
     instead: [drbd.refused]
@@ -116,7 +119,8 @@ signatures:
     meaning: '`fencing` is set, the peer is away, and the fence-peer handler is missing or failed, as it does when Pacemaker does not run.'
     now:
       - Connect the peer; `drbdadm dump RES | grep fenc`
-      - 'Only when the peer is surely off and had no newer data: `drbdadm primary --force RES`'
+      - destructive: <<risk.peer-replica>>
+        do: 'Only when the peer is surely off and had no newer data: `drbdadm primary --force RES`'
     prevent: '`drbdadm status` on all hosts before a change.'
     source: 'drbd-utils: user/v9/drbd_strings.c'
     instead: [drbd.refused]
@@ -136,7 +140,8 @@ signatures:
     meaning: 'Outdated: the peer went on without it. Consistent: it came up alone, and cannot know whether the peer has newer data.'
     now:
       - Start DRBD on the peer and let them connect
-      - 'Only when the peer is lost for good: `drbdadm primary --force RES`; what the peer wrote since is lost'
+      - destructive: <<risk.peer-replica>>
+        do: 'Only when the peer is lost for good: `drbdadm primary --force RES`; what the peer wrote since is lost'
     prevent: Start the host that was Primary last first.
     source: 'drbd-utils: user/v9/drbd_strings.c'
     instead: [drbd.waits-for-peer]
@@ -174,7 +179,10 @@ signatures:
     symptom: 'The resource cannot be used: "Need access to UpToDate data".'
     meaning: After create-md both sides are empty and the first copy was never begun; somebody has to say which one counts. On a resource with data, the good copy was lost or invalidated.
     now:
-      - 'On the side with the data (or either, when new): `drbdadm primary --force RES` (8.3: `drbdadm -- --overwrite-data-of-peer primary RES`). This overwrites the other side'
+      - 'If the resource ever held data: bring back any UpToDate peer instead of forcing. Without one, copy both backing disks, as neither is known to be complete'
+      - 'Find the side with the data: `journalctl _TRANSPORT=kernel | grep drbd` on both shows which was last UpToDate or SyncSource. Mount the copies read-only to confirm; if neither is intact, restore a backup'
+      - destructive: <<risk.peer-replica>>
+        do: 'On that side only (either side if both disks are new and empty): `drbdadm primary --force RES` (8.3: `drbdadm -- --overwrite-data-of-peer primary RES`)'
     prevent: A step of the set-up, once, on one host.
     source: 'DRBD manual: The initial device synchronization'
     matches:

@@ -99,8 +99,10 @@ signatures:
     symptom: After a failover the data may be another.
     meaning: A disk, a controller or the network changed data, or the backing disk was written directly. Swap and guests without a cache cause it too, and do no harm by it. The verify mends nothing.
     now:
-      - Decide first which copy is right. With DRBD 8.4 `drbdadm disconnect RES; drbdadm connect RES` overwrites these blocks with those of the Primary
-      - 'Since 9.0.29, on the Secondary whose blocks are given up: `drbdadm invalidate RES --reset-bitmap=no`'
+      - destructive: <<risk.peer-replica>>
+        do: Decide first which copy is right. With DRBD 8.4 `drbdadm disconnect RES; drbdadm connect RES` overwrites these blocks with those of the Primary
+      - destructive: <<risk.local-replica>>
+        do: 'Since 9.0.29, on the Secondary whose blocks are given up: `drbdadm invalidate RES --reset-bitmap=no`'
     prevent: Verify every month; never mount the backing disk.
     source: 'DRBD 8.4: drbd_worker.c'
     matches:
@@ -120,8 +122,10 @@ signatures:
     symptom: None until the other copy is used.
     meaning: 'A verify run found blocks that differ, or data changed on its way: network card, memory, or a guest that writes into a buffer under way.'
     now:
-      - 'After a verify decide which copy is right. On the other host, as Secondary: `drbdadm invalidate RES --reset-bitmap=no` overwrites the blocks that differ (since DRBD 9.0.29)'
-      - 'DRBD 8.4: `drbdadm disconnect RES; drbdadm connect RES` overwrites them with those of the Primary'
+      - destructive: <<risk.local-replica>>
+        do: 'After a verify decide which copy is right. On the other host, as Secondary: `drbdadm invalidate RES --reset-bitmap=no` overwrites the blocks that differ (since DRBD 9.0.29)'
+      - destructive: <<risk.peer-replica>>
+        do: 'DRBD 8.4: `drbdadm disconnect RES; drbdadm connect RES` overwrites them with those of the Primary'
       - 'Again and again: `ethtool -K NIC tx off gso off` as a test; memory test'
     prevent: A verify run each month; data-integrity-alg only for tests.
     source: "DRBD: drbd/drbd_receiver.c; DRBD User's Guide: On-line device verification"

@@ -13,7 +13,8 @@ signatures:
     meaning: Both hosts were Primary while they could not see each other, at once or one after the other. Likely the link broke while fencing was off or failed, or a host was promoted by hand.
     now:
       - Decide whose data stays, by time and content; copy the other device first
-      - 'On the side that loses its changes: unmount; `drbdadm disconnect RES; drbdadm secondary RES; drbdadm connect --discard-my-data RES`'
+      - destructive: <<risk.local-replica>>
+        do: 'On the side that loses its changes: unmount; `drbdadm disconnect RES; drbdadm secondary RES; drbdadm connect --discard-my-data RES`'
       - 'On the other side, only if it is StandAlone: `drbdadm connect RES`'
     prevent: '`fencing resource-and-stonith` with crm-fence-peer handlers, and stonith on.'
     source: 'DRBD: drbd/drbd_receiver.c; measured: recovery 4.3 s'
@@ -53,7 +54,8 @@ signatures:
     symptom: The hosts stay disconnected.
     meaning: The data of this host is older or is to be discarded, and something still uses it here.
     now:
-      - 'Is the other copy the right one? Then copy what you need from this one, for its changes are lost. Here: unmount; `drbdadm secondary RES; drbdadm connect --discard-my-data RES`'
+      - destructive: <<risk.local-replica>>
+        do: 'Is the other copy the right one? Then copy what you need from this one, for its changes are lost. Here: unmount; `drbdadm secondary RES; drbdadm connect --discard-my-data RES`'
     prevent: Fencing, so that only one side is promoted.
     source: 'DRBD: drbd/drbd_receiver.c; drbd-utils: user/v9/drbdsetup.c'
     matches:
@@ -74,7 +76,8 @@ signatures:
     meaning: 'Mostly the metadata was created anew on one side, or a disk of another resource was put in. Some releases of DRBD 9 also say so by a bug: then `drbdadm invalidate` on the new copy, and an upgrade.'
     now:
       - 'Be sure which side has the data: mount it read-only or look at its age'
-      - 'On the other one: `drbdadm down RES; drbdadm create-md RES; drbdadm up RES`; all its data are overwritten, so copy them first if in doubt'
+      - destructive: <<risk.local-replica>>
+        do: 'On the other one: `drbdadm down RES; drbdadm create-md RES; drbdadm up RES`; all its data are overwritten, so copy them first if in doubt'
       - 'On the side with the data, if it is StandAlone: `drbdadm connect RES`'
     prevent: '`create-md` only on a disk that may be lost.'
     source: 'DRBD: drbd/drbd_receiver.c'
@@ -97,7 +100,8 @@ signatures:
     meaning: 'This host was Primary without its disk, or a resync was cut: the data on offer is not what its users have seen.'
     now:
       - Bring back the host that was UpToDate last
-      - 'Only if it is lost for good: copy the backing disk, stop what uses the device, `drbdadm down RES; drbdadm up RES`, and check the file system. The newest writes are lost'
+      - destructive: <<risk.writes>>
+        do: 'Only if it is lost for good: copy the backing disk, stop what uses the device, `drbdadm down RES; drbdadm up RES`, and check the file system. The newest writes are lost'
     prevent: Replace a failed disk at once.
     source: 'DRBD 8.4: drbd_nl.c, drbd_receiver.c'
     matches:

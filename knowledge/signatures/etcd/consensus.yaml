@@ -56,7 +56,8 @@ signatures:
     now:
       - '`etcdctl --endpoints=URL:2379 endpoint status`, with the URL of ETCD_LISTEN_CLIENT_URLS and its certificates'
       - Start the other members, and open port 2380 between them; the first member of a new cluster waits for a second
-      - 'Only if the others are lost for good: copy the data directory of the one that is left, and start it once with `--force-new-cluster`. This drops all other members, and writes that only they had'
+      - destructive: <<risk.writes>>
+        do: 'Only if the others are lost for good: copy the data directory of the one that is left, and start it once with `--force-new-cluster`. This drops all other members, and writes that only they had'
     prevent: Three members, and `etcdctl snapshot save` each day.
     source: 'etcd: server/etcdserver/errors/errors.go; https://github.com/etcd-io/etcd/issues/9917'
     audit: [ET01]

@@ -86,8 +86,10 @@ signatures:
     symptom: This member does not start.
     meaning: Mostly a power cut or a full disk met a write, or the data directory was emptied while the others still know the member.
     now:
-      - 'The others have a majority (`etcdctl endpoint health`): `etcdctl member remove ID`, move the data directory away, `etcdctl member add`, start with `initial-cluster-state: existing`'
-      - 'No healthy member is left: keep the data directories, and `etcdutl snapshot restore` from a backup; what was written since is lost'
+      - destructive: <<risk.member>>
+        do: 'The others have a majority (`etcdctl endpoint health`): `etcdctl member remove ID`, move the data directory away, `etcdctl member add`, start with `initial-cluster-state: existing`'
+      - destructive: <<risk.writes>>
+        do: 'No healthy member is left: keep the data directories, and `etcdutl snapshot restore` from a backup; what was written since is lost'
     prevent: Three members, and `etcdctl snapshot save` each day.
     source: https://github.com/etcd-io/etcd/issues/11949 and /6191
     matches:
@@ -112,7 +114,8 @@ signatures:
     symptom: 'etcd refuses requests: there are no locks.'
     meaning: The check of hashes found a member that differs, after a crash, a bad disk, or a restore on one member only.
     now:
-      - '`etcdctl alarm list` names it; confirm with `etcdctl endpoint hashkv --cluster`, and save a snapshot of a good member. Remove the one that differs, move its data aside, add it anew; then `etcdctl alarm disarm`'
+      - destructive: <<risk.member>>
+        do: '`etcdctl alarm list` names it; confirm with `etcdctl endpoint hashkv --cluster`, and save a snapshot of a good member. Remove the one that differs, move its data aside, add it anew; then `etcdctl alarm disarm`'
     prevent: Restore all members from the same snapshot.
     source: 'etcd: api/v3rpc/rpctypes/error.go'
     ends: silence
@@ -150,7 +153,8 @@ signatures:
     symptom: Whatever writes to it fails.
     meaning: It keeps old versions until it is compacted; the limit (quota-backend-bytes) is 2 GB by default.
     now:
-      - '`etcdctl snapshot save FILE`; `etcdctl endpoint status -w json` shows the revision; `etcdctl compact REVISION` drops the history before it'
+      - destructive: <<risk.deletion>>
+        do: '`etcdctl snapshot save FILE`; `etcdctl endpoint status -w json` shows the revision; `etcdctl compact REVISION` drops the history before it'
       - '`etcdctl defrag` on one member after the other: it blocks that member while it runs. Then `etcdctl alarm disarm`'
     prevent: '`auto-compaction-retention: 1`.'
     source: 'etcd manual: Maintenance, space quota'

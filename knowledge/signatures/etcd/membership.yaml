@@ -17,7 +17,8 @@ signatures:
     now:
       - 'On a member that runs: `etcdctl member list`; remove those that are gone, add this one, then start it with `initial-cluster-state: existing`'
       - 'A new cluster: a new discovery address for each attempt; old machines stay in the old one'
-      - 'Only if no majority can come back: copy the data directories, then `etcdutl snapshot restore`, or `--force-new-cluster` once on the newest. Later writes are lost'
+      - destructive: <<risk.writes>>
+        do: 'Only if no majority can come back: copy the data directories, then `etcdutl snapshot restore`, or `--force-new-cluster` once on the newest. Later writes are lost'
     prevent: A fixed list of members.
     source: 'etcd manual: Clustering guide, Disaster recovery'
     matches:
@@ -58,8 +59,10 @@ signatures:
     meaning: '"Already bootstrapped": its data directory is empty or another one, while the others know it, and its state is "new". "Cluster ID mismatch": one of the two has data of another cluster, often of a first start alone; healthy members write this too. "Count is unequal": `initial-cluster` is not the list that `member add` printed. "Removed": it starts on old data.'
     now:
       - 'Only while the others have a quorum, on one of them: `etcdctl snapshot save FILE`; `etcdctl member list`; `etcdctl member remove ID`; `etcdctl member add NAME --peer-urls=URL`'
-      - 'On the stray one: move its data directory away, `initial-cluster-state: existing`, start it'
-      - 'A cluster that never ran: `initial-cluster` and `initial-cluster-token` must be equal on all. The package may have started etcd alone: move that data aside'
+      - destructive: <<risk.member>>
+        do: 'On the stray one: move its data directory away, `initial-cluster-state: existing`, start it'
+      - destructive: <<risk.member>>
+        do: 'A cluster that never ran: `initial-cluster` and `initial-cluster-token` must be equal on all. The package may have started etcd alone: move that data aside'
     prevent: '`existing` in the file after the first start.'
     source: 'etcd manual: Runtime reconfiguration, FAQ'
     matches:
@@ -202,7 +205,8 @@ signatures:
     symptom: This member does not start.
     meaning: 'Version: the data were written by a newer release than the one that is installed now. Platform: this build runs on such a processor only when told to.'
     now:
-      - Install the release that the cluster has; to go back, restore a snapshot from before the upgrade, which loses what was written since
+      - destructive: <<risk.writes>>
+        do: Install the release that the cluster has; to go back, restore a snapshot from before the upgrade, which loses what was written since
       - 'Platform: set ETCD_UNSUPPORTED_ARCH to the name in the message'
     prevent: One release on all members, and a snapshot before each upgrade.
     source: 'etcd: server/etcdserver/version/downgrade.go, and its check of the architecture'

@@ -121,7 +121,8 @@ signatures:
     now:
       - '`getent hosts NAME` for each; write `gcomm://A,B,C` without spaces'
       - 'At boot only: put the names into /etc/hosts, or order the unit after network-online.target'
-      - 'Only in a cluster that never ran: its first member starts with `galera_new_cluster`'
+      - destructive: <<risk.bootstrap>>
+        do: 'Only in a cluster that never ran: its first member starts with `galera_new_cluster`'
     prevent: Write addresses into the list.
     source: 'Galera: gcomm/src/gmcast.cpp; https://github.com/mariadb-corporation/galera/issues/665'
     audit: [DB48]

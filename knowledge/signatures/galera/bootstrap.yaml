@@ -106,7 +106,8 @@ signatures:
     meaning: mysqld_safe tries each address of this old option at port 4567. No member runs, or a firewall is between them.
     now:
       - Write `wsrep_cluster_address` in its place
-      - 'Only if no member runs: start the one with the newest data with `--wsrep-new-cluster`'
+      - destructive: <<risk.bootstrap>>
+        do: 'Only if no member runs: start the one with the newest data with `--wsrep-new-cluster`'
     prevent: Do not end a list of members with an empty gcomm://.
     source: MariaDB scripts/mysqld_safe.sh
     matches:
@@ -125,6 +126,7 @@ signatures:
     meaning: 'This member was not the last to leave, or all were cut off at once, as by a power failure. Forcing it blindly loses writes. While others run, it must not bootstrap at all: take `--wsrep-new-cluster`, an empty gcomm:// or the bootstrap variable of the container away.'
     now:
       - <<galera.bootstrap>>
+    tested: galera_recovery and the bootstrap step, on three twins (test/real/apply.test.ts)
     prevent: A recovery that compares all members.
     source: 'Galera: galera/src/replicator_smm.cpp; measured: bootstrapping the first-stopped member lost 125-128 acknowledged rows in seconds'
     matches:
@@ -144,7 +146,8 @@ signatures:
     meaning: With seqno -1 this is normal for a running member, and what a crash leaves. After all were down, one must be bootstrapped by hand.
     now:
       - With all stopped, `galera_recovery` on each shows its position
-      - 'Only on the highest: set `safe_to_bootstrap: 1`, `galera_new_cluster`; then start the others'
+      - destructive: <<risk.bootstrap>>
+        do: 'Only on the highest: set `safe_to_bootstrap: 1`, `galera_new_cluster`; then start the others'
     prevent: Stop members one after another.
     source: https://www.workswiththeweb.com/sql/2024/10/04/percona-xtradb-crash-recovery/
     matches:
@@ -162,7 +165,8 @@ signatures:
     symptom: The first member is not started.
     meaning: galera_new_cluster is of MariaDB from 10.1 under systemd. Percona has a unit of its own, and older servers take an option.
     now:
-      - 'Only if no member runs, and on the one with the newest data: MariaDB `galera_new_cluster`; Percona `systemctl start mysql@bootstrap`; without systemd `service mysql start --wsrep-new-cluster`'
+      - destructive: <<risk.bootstrap>>
+        do: 'Only if no member runs, and on the one with the newest data: MariaDB `galera_new_cluster`; Percona `systemctl start mysql@bootstrap`; without systemd `service mysql start --wsrep-new-cluster`'
       - On Red Hat the script comes with mariadb-server-galera
     prevent: Follow the manual of your server.
     source: MariaDB support-files/use_galera_new_cluster.conf, scripts/galera_new_cluster.sh; percona/pxc-docs
@@ -201,7 +205,9 @@ signatures:
     meaning: It was not stopped in order, so grastate.dat has seqno -1. In the first five minutes after a boot the script then refuses on purpose.
     now:
       - 'Another member is Primary: after those minutes, `systemctl start mysql`'
-      - 'All are down: find the newest with `mysqld --wsrep-recover`, set safe_to_bootstrap: 1 there, `systemctl start mysql@bootstrap`'
+      - 'All are down: on every member, copy /var/lib/mysql, then run `sudo -u mysql mysqld --wsrep-recover` and note the recovered UUID:SEQNO. The UUIDs must match; a member that you cannot reach may be the newest'
+      - destructive: <<risk.bootstrap>>
+        do: 'Only on the member with the highest SEQNO: set `safe_to_bootstrap: 1` in grastate.dat, `systemctl start mysql@bootstrap`; then start the others, one at a time'
     prevent: Stop the database before a reboot.
     source: https://forums.percona.com/t/forced-reboot-a-node-and-doesnt-start-automatically/40217
     matches:
@@ -220,7 +226,8 @@ signatures:
     meaning: Each pod waits until one is told to found the cluster. With autoRecovery the operator does that once all pods are up.
     now:
       - Bring all pods to Running, and compare the seqno in their logs
-      - 'Without autoRecovery: run the `kubectl exec` of the log in the pod with the highest; a lower one loses writes'
+      - destructive: <<risk.bootstrap>>
+        do: 'Without autoRecovery: run the `kubectl exec` of the log in the pod with the highest; a lower one loses writes'
     prevent: Spread the pods over nodes, and drain one node at a time.
     source: percona-xtradb-cluster-operator build/pxc-entrypoint.sh
     matches:
@@ -239,7 +246,8 @@ signatures:
     meaning: There are fewer units than min-cluster-size. Or all were stopped, and none founds the cluster by itself.
     now:
       - 'Too few: add units, or lower `min-cluster-size`'
-      - 'All down: run the action `bootstrap-pxc` on the unit with the highest sequence number (a lower one loses writes), then `notify-bootstrapped` on another'
+      - destructive: <<risk.bootstrap>>
+        do: 'All down: run the action `bootstrap-pxc` on the unit with the highest sequence number (a lower one loses writes), then `notify-bootstrapped` on another'
     prevent: Restart one unit at a time.
     source: charm-percona-cluster hooks/percona_utils.py
     matches:

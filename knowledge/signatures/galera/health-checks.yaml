@@ -12,7 +12,8 @@ signatures:
     meaning: 'non-Primary: it sees half of the members or fewer. Disconnected: it talks to none, or Galera is not loaded: `wsrep_on = ON` or `wsrep_provider` is missing, or their file is not read. A single server without Galera shows that too.'
     now:
       - '`SHOW STATUS LIKE "wsrep%";` on all: one with Primary: restart the others, they join it'
-      - 'None is Primary, and those out of reach are surely down: on ONE member only, that with the highest wsrep_last_committed `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"` (refused with error 1210: `SET GLOBAL wsrep_provider_pc_bootstrap=ON`)'
+      - destructive: <<risk.split-brain>>
+        do: 'None is Primary, and those out of reach are surely down: on ONE member only, that with the highest wsrep_last_committed `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"` (refused with error 1210: `SET GLOBAL wsrep_provider_pc_bootstrap=ON`)'
     prevent: Three members, or two and an arbitrator (garbd).
     source: 'Galera manual: Resetting the quorum'
     audit: [DB02]

@@ -71,7 +71,8 @@ signatures:
     meaning: 'Galera is not loaded: `wsrep_on=ON` is missing (needed since MariaDB 10.1), wsrep_provider or wsrep_cluster_address is not set, or they stand in a file or group that the server does not read. Or the member has dropped out.'
     now:
       - '`my_print_defaults --mysqld | grep wsrep` must show all three; files must end in .cnf'
-      - 'Another member is Primary: restart this one as usual. It takes the data of the cluster and loses what only it has, so dump that first. Only if no member is Primary: `galera_new_cluster` on the one with the newest data'
+      - destructive: <<risk.bootstrap>>
+        do: 'Another member is Primary: restart this one as usual. It takes the data of the cluster and loses what only it has, so dump that first. Only if no member is Primary: `galera_new_cluster` on the one with the newest data'
     prevent: Run `hastack audit /etc`.
     source: 'MariaDB: sql/wsrep_mysqld.cc'
     audit: [DB18, DB45]
@@ -91,7 +92,8 @@ signatures:
     symptom: The SET is refused.
     meaning: The server was started without wsrep_on or without a provider.
     now:
-      - '`my_print_defaults --mysqld | grep wsrep` must show wsrep_on, wsrep_provider and wsrep_cluster_address; then restart it. On joining it takes the data of the cluster, and loses what only it has'
+      - destructive: <<risk.member>>
+        do: '`my_print_defaults --mysqld | grep wsrep` must show wsrep_on, wsrep_provider and wsrep_cluster_address; then restart it. On joining it takes the data of the cluster, and loses what only it has'
     prevent: Check wsrep_cluster_size after each start.
     source: MariaDB sql/wsrep_var.cc
     matches:
@@ -240,7 +242,8 @@ signatures:
     symptom: pc.bootstrap and other options seem out of reach.
     meaning: The plug-in wsrep_provider, on in Debian’s MariaDB 11.8, gives each option a variable of its own.
     now:
-      - '`SHOW VARIABLES LIKE "wsrep_provider_%"` lists them. To bootstrap, only if no member is Primary and those out of reach are surely off, on the one with the highest wsrep_last_committed: `SET GLOBAL wsrep_provider_pc_bootstrap=ON`'
+      - destructive: <<risk.split-brain>>
+        do: '`SHOW VARIABLES LIKE "wsrep_provider_%"` lists them. To bootstrap, only if no member is Primary and those out of reach are surely off, on the one with the highest wsrep_last_committed: `SET GLOBAL wsrep_provider_pc_bootstrap=ON`'
       - 'For old scripts: `plugin-wsrep-provider=OFF` under [mysqld], and a restart'
     prevent: Try the steps of a recovery after each upgrade.
     source: MariaDB 11.8, tried

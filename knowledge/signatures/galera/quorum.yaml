@@ -125,7 +125,8 @@ signatures:
     now:
       - '`mariadb -e "show status like ''wsrep_cluster_status''"` on every member: if one is Primary, mend the network of this one and wait'
       - 'After a few seconds the log may say "re-bootstrapping prim": it healed'
-      - 'Only if none is Primary, and every member that you cannot ask is surely off: on the one with the highest `wsrep_last_committed`: `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"` (refused with error 1210: `SET GLOBAL wsrep_provider_pc_bootstrap=ON`)'
+      - destructive: <<risk.split-brain>>
+        do: 'Only if none is Primary, and every member that you cannot ask is surely off: on the one with the highest `wsrep_last_committed`: `SET GLOBAL wsrep_provider_options="pc.bootstrap=YES"` (refused with error 1210: `SET GLOBAL wsrep_provider_pc_bootstrap=ON`)'
     prevent: Three members in three failure domains; do not shorten evs timers below what the load allows (short timers gave non-primary storms on rejoin in 8 of 59 tries).
     source: 'Galera: gcs/src/gcs.cpp; Galera manual: Node failure and recovery; measured'
     audit: [DB02, DB06]
@@ -198,7 +199,8 @@ signatures:
     now:
       - 'Start nothing yet. Copy /var/lib/mysql of the stopped member: it may hold the newest writes'
       - 'Choose the side to keep: `mariadb -e "show status like ''wsrep_last_committed''"` on running members, `sudo -u mysql mysqld --wsrep-recover` on stopped ones. The higher number only counts more writes: each side may hold some that the other lacks, so keep the one that the services wrote to'
-      - 'Only on a member of the losing side, while the other side is Primary: `systemctl stop mariadb; mv /var/lib/mysql /var/lib/mysql.old; install -d -o mysql -g mysql /var/lib/mysql; systemctl start mariadb`. What only it had written is then in the old directory alone'
+      - destructive: <<risk.member>>
+        do: 'Only on a member of the losing side, while the other side is Primary: `systemctl stop mariadb; mv /var/lib/mysql /var/lib/mysql.old; install -d -o mysql -g mysql /var/lib/mysql; systemctl start mariadb`. What only it had written is then in the old directory alone'
     prevent: Bootstrap once, on the member with the highest position, and only when all are down.
     source: 'Galera: gcomm/src/pc_proto.cpp, gcs/src/gcs_group.cpp'
     matches:
@@ -241,7 +243,8 @@ signatures:
     symptom: None after a bootstrap. If each member says so, they share no data.
     meaning: 'The others have not joined (port 4567, another wsrep_cluster_name), or each founded a cluster of its own: by `galera_new_cluster` or an empty `gcomm://` on more than one.'
     now:
-      - Compare wsrep_cluster_state_uuid on all. Keep one; dump the others, for they lose their own data. Then list all members in their wsrep_cluster_address, and restart them as usual
+      - destructive: <<risk.member>>
+        do: Compare wsrep_cluster_state_uuid on all. Keep one; dump the others, for they lose their own data. Then list all members in their wsrep_cluster_address, and restart them as usual
     prevent: Bootstrap one member, once.
     source: 'Galera manual: Starting the cluster'
     audit: [DB04]

@@ -148,7 +148,8 @@ signatures:
     meaning: 'A write set could not be applied: rows differ, someone wrote past Galera (wsrep_on=OFF, MyISAM), or data was lost in a crash. Tables without a primary key are a frequent reason. The error above this line names the table.'
     now:
       - First make sure that another member is Primary and Synced, and that its data are the right ones
-      - 'Then move the data of this one aside, and let it take a full copy: `systemctl stop mariadb; mv /var/lib/mysql /var/lib/mysql.bad; install -d -o mysql -g mysql /var/lib/mysql; systemctl start mariadb`'
+      - destructive: <<risk.member>>
+        do: 'Then move the data of this one aside, and let it take a full copy: `systemctl stop mariadb; mv /var/lib/mysql /var/lib/mysql.bad; install -d -o mysql -g mysql /var/lib/mysql; systemctl start mariadb`'
     prevent: InnoDB only, innodb_flush_log_at_trx_commit=1, innodb_doublewrite on.
     source: 'Galera: galera/src/replicator_smm.cpp'
     audit: [DB01, DB12, DB14]

@@ -31,7 +31,8 @@ signatures:
     meaning: It says -1 while the server runs, and after a crash or a power failure.
     now:
       - 'With the server stopped, on each member: `galera_recovery`, or `mysqld --user=mysql --wsrep-recover`, which writes "Recovered position" into the error log'
-      - 'Only if no member is Primary: where it is highest, set `safe_to_bootstrap: 1` in grastate.dat and run `galera_new_cluster`; a lower one loses the later writes'
+      - destructive: <<risk.bootstrap>>
+        do: 'Only if no member is Primary: where it is highest, set `safe_to_bootstrap: 1` in grastate.dat and run `galera_new_cluster`; a lower one loses the later writes'
     prevent: Stop members one after another.
     source: Galera galera/src/saved_state.cpp
     matches:

@@ -154,7 +154,8 @@ signatures:
     symptom: 'One member fewer: with three members, the next fault stops the cloud.'
     meaning: The copy unpacks into the data directory, and files of another life or another place of InnoDB stand there.
     now:
-      - 'On the joiner only, while the others are Primary and have all data, and with room for a second copy: `systemctl stop mariadb; mv /var/lib/mysql /var/lib/mysql.old; install -d -o mysql -g mysql /var/lib/mysql; systemctl start mariadb`'
+      - destructive: <<risk.member>>
+        do: 'On the joiner only, while the others are Primary and have all data, and with room for a second copy: `systemctl stop mariadb; mv /var/lib/mysql /var/lib/mysql.old; install -d -o mysql -g mysql /var/lib/mysql; systemctl start mariadb`'
       - 'It comes again: innodb_data_home_dir and innodb_log_group_home_dir must be the same on all members'
     prevent: Empty the data directory of a host before it joins for the first time.
     source: 'https://github.com/mariadb-corporation/galera/issues/462; errno(3): EEXIST'

@@ -205,7 +205,8 @@ signatures:
     symptom: Deleting the image fails with 409.
     meaning: In Ceph, volumes and disks of instances are clones of the image and need it as long as they exist.
     now:
-      - '`rbd children images/ID@snap`; delete those volumes and instances through OpenStack if nobody needs them, or `rbd flatten POOL/CHILD`, which takes the full size'
+      - destructive: <<risk.deletion>>
+        do: '`rbd children images/ID@snap`; delete those volumes and instances through OpenStack if nobody needs them, or `rbd flatten POOL/CHILD`, which takes the full size'
       - 'To stop new use only: `openstack image set --deactivate ID`'
     prevent: Hide old images and delete them when their last instance is gone.
     source: 'glance_store: glance_store/exceptions.py, _drivers/rbd.py'

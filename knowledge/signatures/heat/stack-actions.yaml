@@ -12,7 +12,8 @@ signatures:
     meaning: A failed stack keeps its name too.
     now:
       - Take another name; or `openstack stack update -t TEMPLATE NAME`, first with `--dry-run`, since an update can replace servers
-      - '`openstack stack delete NAME` deletes all its servers and volumes'
+      - destructive: <<risk.deletion>>
+        do: '`openstack stack delete NAME` deletes all its servers and volumes'
     prevent: Remove failed stacks.
     source: 'heat: heat/common/exception.py'
     matches:
@@ -31,8 +32,10 @@ signatures:
     meaning: The earlier action still waits for a resource; or heat-engine was restarted or killed for memory in the middle of it.
     now:
       - '`openstack stack resource list -n 5 STACK | grep PROGRESS`; `openstack orchestration service list`'
-      - '`openstack stack cancel STACK` rolls an update back, and so deletes what it has made; a creation needs `--no-rollback`'
-      - 'After a failure `openstack stack update --existing STACK`, first with `--dry-run`: it can replace failed resources, and their data is lost'
+      - destructive: <<risk.deletion>>
+        do: '`openstack stack cancel STACK` rolls an update back, and so deletes what it has made; a creation needs `--no-rollback`'
+      - destructive: <<risk.deletion>>
+        do: 'After a failure `openstack stack update --existing STACK`, first with `--dry-run`: it can replace failed resources, and their data is lost'
       - 'Last resort, it can damage the stack: back up the database, stop all heat-engine, then `heat-manage reset_stack_status STACK_ID`'
     prevent: Restart heat-engine when no stack is in progress.
     source: 'heat: heat/common/exception.py, heat/engine/service.py'
@@ -53,7 +56,8 @@ signatures:
     meaning: It needs a stack whose last action is complete.
     now:
       - '`openstack stack failures list STACK`; mend that'
-      - '`openstack stack update --existing STACK` replaces failed resources, and their data is lost: look with `--dry-run` first'
+      - destructive: <<risk.deletion>>
+        do: '`openstack stack update --existing STACK` replaces failed resources, and their data is lost: look with `--dry-run` first'
     prevent: Use `--wait` in scripts.
     source: 'heat: heat/common/exception.py'
     matches:

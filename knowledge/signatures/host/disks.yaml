@@ -179,7 +179,8 @@ signatures:
       - '`df -h; df -i`: which one'
       - '`du -xh --max-depth=2 /var | sort -h | tail`: by what (binary logs, image cache, journals, Ceph)'
       - '`df` says full and `du` does not: `lsof +L1` shows deleted files that a process still holds'
-      - '`journalctl --vacuum-size=500M` deletes old logs. In MariaDB `PURGE BINARY LOGS BEFORE NOW() - INTERVAL 3 DAY`, only if no replica or backup needs them; never `rm` in /var/lib/mysql'
+      - destructive: <<risk.deletion>>
+        do: '`journalctl --vacuum-size=500M` deletes old logs. In MariaDB `PURGE BINARY LOGS BEFORE NOW() - INTERVAL 3 DAY`, only if no replica or backup needs them; never `rm` in /var/lib/mysql'
       - 'Then restart what stopped: `systemctl --failed`'
     prevent: Own file systems for /var/lib/mysql, /var/lib/glance and /var/log; alert at 80 %; limits for journals and binary logs.
     source: 'errno(3); MariaDB manual: disk full'

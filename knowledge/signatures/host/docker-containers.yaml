@@ -127,7 +127,8 @@ signatures:
     symptom: The new container is not made.
     meaning: A stopped container keeps its name.
     now:
-      - '`docker start NAME` runs the old one; `docker rm NAME` removes it, with the data that are not in a volume'
+      - destructive: <<risk.deletion>>
+        do: '`docker start NAME` runs the old one; `docker rm NAME` removes it, with the data that are not in a volume'
     prevent: Let one tool manage the containers.
     source: the messages of the Docker daemon, as public notes quote them
     matches:

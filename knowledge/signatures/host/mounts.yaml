@@ -19,7 +19,9 @@ signatures:
     meaning: 'Mostly a line of /etc/fstab names a disk that is gone, has another UUID, or comes later (network, multipath), or has a wrong type or option. Else a file system failed its check. "Dropping to a shell": the initramfs finds no root device: `root=` is wrong, or it lacks the driver, LVM or RAID.'
     now:
       - '`journalctl -xb -p err`; `lsblk -f` against /etc/fstab. Correct the line or give it `nofail`, then `systemctl daemon-reload; mount -a`'
-      - 'A failed check: `fsck` of the unmounted device. No root device: boot the older kernel, then `update-initramfs -u -k all`'
+      - 'No root device: boot the older kernel, then `update-initramfs -u -k all`'
+      - destructive: <<risk.repair>>
+        do: 'A failed check: confirm that the storage works and no host has the device mounted, copy it, then `fsck DEVICE`'
     prevent: '`nofail` for disks that the boot does not need; `findmnt --verify` after each change.'
     source: 'systemd.special(7): emergency.target, local-fs.target; fstab(5)'
     matches:
@@ -127,7 +129,8 @@ signatures:
     meaning: For NFS, CIFS or Ceph the helper is missing (nfs-common, nfs-utils, cifs-utils, ceph-common). Otherwise the device is the whole disk in place of a partition, is a member of LVM, RAID or DRBD, or is a new volume without a file system. Or an option is wrong, or the file system is damaged or too new for this kernel.
     now:
       - '`dmesg | tail; lsblk -f`; mount the volume that lies on top. Make no new file system before you know that the device is empty'
-      - 'Damaged: take a snapshot or copy before `fsck` or `xfs_repair`. A clone of a mounted XFS needs `-o nouuid`'
+      - destructive: <<risk.repair>>
+        do: 'Damaged: take a snapshot or copy before `fsck` or `xfs_repair`. A clone of a mounted XFS needs `-o nouuid`'
     prevent: Use `nofail` for data disks, and try fstab with `findmnt --verify`.
     source: 'util-linux 2.41: the messages of mount'
     matches:
@@ -146,7 +149,8 @@ signatures:
     meaning: The device gives I/O errors, is smaller than its file system, or is not active (RAID, a thin pool, a lost session). Or the file system or its journal is damaged.
     now:
       - '`dmesg | tail -30`; `lsblk`; `smartctl -a DISK`'
-      - Take a copy (`ddrescue`) before `fsck` or `xfs_repair`
+      - destructive: <<risk.repair>>
+        do: Take a copy (`ddrescue`) before `fsck` or `xfs_repair`
     prevent: Backups.
     source: messages of mount(8) of util-linux
     matches:
@@ -182,7 +186,8 @@ signatures:
     symptom: The host or instance stops while it boots.
     meaning: It was cut off while writing, its storage was away, or two machines mounted it.
     now:
-      - Make sure that the storage works and nobody else has it mounted. Take a snapshot or copy, since a repair can drop files; then `fsck DEVICE`, unmounted
+      - destructive: <<risk.repair>>
+        do: Make sure that the storage works and nobody else has it mounted. Take a snapshot or copy, since a repair can drop files; then `fsck DEVICE`, unmounted
     prevent: Use `nofail` for data disks, and try fstab with `findmnt --verify`.
     source: 'e2fsck 1.47: its messages'
     matches:
@@ -216,7 +221,8 @@ signatures:
     now:
       - "`dmesg -T | grep -i error`: the disk's error before it"
       - Mend the disk or the way to it first. Then stop the services, unmount, and look with `fsck -n` or `xfs_repair -n`
-      - 'A repair can drop files, and `xfs_repair -L` the last writes: copy or snapshot the device before it'
+      - destructive: <<risk.repair>>
+        do: 'A repair can drop files, and `xfs_repair -L` the last writes: copy or snapshot the device before it'
       - 'On a cluster member: rebuild it from the others rather than trust it'
     prevent: Health checks that write, not only read.
     source: 'Linux kernel: fs/ext4/super.c'

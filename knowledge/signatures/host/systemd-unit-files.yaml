@@ -256,7 +256,8 @@ signatures:
     meaning: /run lies in memory and is small. A journal that is not kept on disk often fills it.
     now:
       - '`du -xsh /run/* | sort -h | tail`'
-      - 'The journal: `mkdir -p /var/log/journal; journalctl --flush` moves it to the disk. `journalctl --vacuum-size=50M` would delete old logs, those on disk too'
+      - destructive: <<risk.deletion>>
+        do: 'The journal: `mkdir -p /var/log/journal; journalctl --flush` moves it to the disk. `journalctl --vacuum-size=50M` would delete old logs, those on disk too'
     prevent: Make /var/log/journal, so that the journal is kept on disk.
     source: 'systemd 257: its messages'
     matches:

@@ -142,7 +142,8 @@ signatures:
     meaning: 'The disk gave errors, or was marked as failed by hand. "Cannot continue operation" in the next line: it was one too many, and the array is down.'
     now:
       - '`cat /proc/mdstat`: the failed disk has (F). Check the backup first: the rebuild strains the disks that are left'
-      - 'The array is down: remove and add nothing. Copy the disks, stop it, then `mdadm --assemble --force`'
+      - destructive: <<risk.repair>>
+        do: 'The array is down: remove and add nothing. Copy the disks, stop it, then `mdadm --assemble --force`'
       - 'It runs: `mdadm /dev/ARRAY --remove /dev/DISK`; find the disk by its serial number (`smartctl -i`), replace and partition it; `mdadm /dev/ARRAY --add /dev/NEW`'
     prevent: '`MAILADDR` in mdadm.conf.'
     source: 'Linux kernel: drivers/md/raid1.c, raid10.c, raid5.c'
@@ -164,7 +165,8 @@ signatures:
     now:
       - '`cat /proc/mdstat`; `mdadm --examine /dev/DISK` of each: compare Events; `smartctl -a`'
       - 'It runs: `mdadm /dev/ARRAY --add /dev/DISK`'
-      - 'It does not: copy the disks, stop it, then `mdadm --assemble --force`; never `--create`'
+      - destructive: <<risk.repair>>
+        do: 'It does not: copy the disks, stop it, then `mdadm --assemble --force`; never `--create`'
     prevent: Let `mdadm --monitor` report the first disk.
     source: 'Linux 6.1: drivers/md/md.c, raid5.c'
     matches:

@@ -35,7 +35,8 @@ signatures:
     meaning: It was made by a newer mkfs, on another host or in a container, with features that this kernel does not know.
     now:
       - Mount it with a newer kernel; for "read-only compatible" and RDWR, `mount -o ro` works here
-      - Or make it anew with the mkfs of this host, which erases it
+      - destructive: <<risk.disk>>
+        do: Or make it anew with the mkfs of this host, which erases it
     prevent: Make file systems on the oldest host that mounts them.
     source: 'longhorn/website: content/kb/troubleshooting-mount-failure-with-xfs-filesystem.md'
     matches:
@@ -76,7 +77,8 @@ signatures:
     meaning: The log or the metadata were damaged, mostly by a power cut or reset with a write cache that was lost; or the disk cannot be read.
     now:
       - Copy or snapshot the device. `mount -o ro,norecovery` gets at the files
-      - '`xfs_repair DEVICE`; only if it refuses, `xfs_repair -L`, which drops the last writes'
+      - destructive: <<risk.repair>>
+        do: '`xfs_repair DEVICE`; only if it refuses, `xfs_repair -L`, which drops the last writes'
     prevent: No write-back cache without a battery.
     source: 'Linux 6.1: fs/xfs/xfs_log.c'
     matches:
@@ -95,7 +97,9 @@ signatures:
     symptom: Perhaps none; the line comes daily.
     meaning: A reminder of earlier errors, not a new one. "initial error at time" and "last error at time" say when, in seconds since 1970.
     now:
-      - Unmount it, then `e2fsck -f DEVICE`; for the root boot with `fsck.mode=force`
+      - Unmount it on every host; `e2fsck -fn DEVICE` reports the damage and changes nothing
+      - destructive: <<risk.repair>>
+        do: Copy the device, then `e2fsck -f DEVICE`; for the root file system boot with `fsck.mode=force`
     prevent: Check a file system after its disk was away.
     source: 'Linux 6.1: fs/ext4/super.c'
     matches:
@@ -135,7 +139,8 @@ signatures:
     meaning: 'Checksums: a disk, a cable or the memory changes data; images of guests with `cache=none` give such lines too. "parent transid": writes were lost, by a power cut or a disk that dropped out.'
     now:
       - '`btrfs device stats MOUNT`; `btrfs scrub start -B MOUNT`; test the memory'
-      - 'It does not mount: `mount -o ro,rescue=usebackuproot`, and copy the data before any `btrfs check --repair`'
+      - destructive: <<risk.repair>>
+        do: 'It does not mount: `mount -o ro,rescue=usebackuproot`, and copy the data before any `btrfs check --repair`'
     prevent: Two copies, and a scrub every month.
     source: 'Linux 6.1: fs/btrfs/disk-io.c, inode.c'
     matches:
@@ -157,7 +162,8 @@ signatures:
     symptom: Mostly none.
     meaning: 'Mostly the EFI partition after a power cut or reset. The mark stays until it is checked: it follows from a crash and does not cause one.'
     now:
-      - Unmount it, then `fsck.vfat -a DEVICE`
+      - destructive: <<risk.repair>>
+        do: Unmount it and copy the partition, then `fsck.vfat -a DEVICE`
     prevent: Shut hosts down in order.
     source: 'JoshKing56/homelab: monitoring/reports/remediation-steps.md'
     matches:

@@ -47,7 +47,8 @@ signatures:
     symptom: Some clients refuse to use the service.
     meaning: '`endpoint create` ran twice, or there are several regions and the client names none.'
     now:
-      - '`openstack endpoint list --service TYPE`; `openstack endpoint delete ID`; or set the region'
+      - destructive: <<risk.records>>
+        do: '`openstack endpoint list --service TYPE`; `openstack endpoint delete ID`; or set the region'
     prevent: One endpoint for each service, region and interface.
     source: https://github.com/openshift/kubernetes/pull/1208
     matches:

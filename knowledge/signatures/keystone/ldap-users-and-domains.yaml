@@ -130,7 +130,8 @@ signatures:
     symptom: Users or members of groups are missing.
     meaning: '`user_id_attribute` or `group_id_attribute` (by default cn) must have one value in each entry.'
     now:
-      - 'Name `uid` or `sAMAccountName`. This changes the IDs of the users, who lose their roles: save `openstack role assignment list --names` first'
+      - destructive: <<risk.records>>
+        do: 'Name `uid` or `sAMAccountName`. This changes the IDs of the users, who lose their roles: save `openstack role assignment list --names` first'
     prevent: Choose the attribute before the first role is given.
     source: 'keystone: keystone/identity/backends/ldap/common.py'
     matches:

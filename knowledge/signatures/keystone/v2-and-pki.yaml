@@ -69,7 +69,8 @@ signatures:
     symptom: The endpoint or role is not made.
     meaning: The `$(keystone service-list | awk …)` in it found nothing, as the service was not made or the blanks in the pattern were lost. Or it found two, as `service-create` ran twice.
     now:
-      - '`keystone service-list`; `keystone service-delete ID` for the one without endpoints; or type the ID by hand'
+      - destructive: <<risk.records>>
+        do: '`keystone service-list`; `keystone service-delete ID` for the one without endpoints; or type the ID by hand'
     prevent: Run each create command once.
     source: 'python-keystoneclient 0.7.1: keystoneclient/v2_0/shell.py'
     matches:

@@ -88,7 +88,8 @@ signatures:
     symptom: Volumes in Ceph are not attached.
     meaning: It was defined and never given its key; an older one has the same usage name; or `rbd_secret_uuid` is no UUID, in cinder.conf or nova.conf.
     now:
-      - '`virsh secret-list`; `virsh secret-undefine OLD` only if no guest names it (`grep -rl OLD /etc/libvirt/qemu`); else use that UUID in the files'
+      - destructive: <<risk.records>>
+        do: '`virsh secret-list`; `virsh secret-undefine OLD` only if no guest names it (`grep -rl OLD /etc/libvirt/qemu`); else use that UUID in the files'
       - '`virsh secret-set-value UUID --file KEYFILE`, with the output of `ceph auth get-key client.cinder` in it'
     prevent: One UUID on all compute hosts and in cinder.conf.
     source: 'libvirt 9.0: its messages'

@@ -32,7 +32,8 @@ signatures:
     meaning: The host has instances of an earlier deployment, whose numbers begin anew.
     now:
       - '`virsh list --all` against `openstack server list --all-projects --host HOST`'
-      - 'What only libvirt knows: save `virsh dumpxml NAME`, then `virsh undefine --nvram NAME`; this deletes its UEFI variables, and leaves its disks'
+      - destructive: <<risk.records>>
+        do: 'What only libvirt knows: save `virsh dumpxml NAME`, then `virsh undefine --nvram NAME`; this deletes its UEFI variables, and leaves its disks'
     prevent: Remove instances before a cloud is deployed again.
     source: 'libvirt: src/conf/virdomainobjlist.c'
     matches:
@@ -54,7 +55,10 @@ signatures:
     symptom: The command is refused.
     meaning: The guest is shut off, or it ended while the command ran; in a migration that is mostly the QEMU of the target. `--live` and `resume` work only on a guest that runs or is paused.
     now:
-      - '`virsh domstate NAME --reason`; `virsh start NAME`. To change a stopped guest, write `--config`'
+      - '`virsh domstate NAME --reason`. To change a stopped guest, write `--config`'
+      - 'A Nova instance: never start it with virsh. Check its host and state with `openstack server show ID` and `openstack server migration list --server ID`; use `openstack server start ID` only if it is SHUTOFF and runs on no host'
+      - destructive: <<risk.split-brain>>
+        do: 'Only for a guest that neither Nova nor Pacemaker manages, and that `virsh list` shows on no other host: `virsh start NAME`'
       - 'It ended by itself: the last lines of /var/log/libvirt/qemu/NAME.log, and `dmesg` for the OOM killer'
     prevent: Scripts ask `virsh domstate` first.
     source: the messages of libvirt 11.3
@@ -132,7 +136,8 @@ signatures:
     meaning: 'It was not paused by anybody: KVM met an internal error, or the guest panicked or shut down. Often nested virtualisation, a CPU model that does not fit, or a passed device.'
     now:
       - Look for "KVM" in /var/log/libvirt/qemu/NAME.log; `virsh domstate NAME --reason`
-      - '`virsh reset NAME; virsh resume NAME`: what was only in memory is lost'
+      - destructive: <<risk.memory>>
+        do: '`virsh reset NAME; virsh resume NAME`: what was only in memory is lost'
     prevent: Current kernel and microcode; a named CPU model when nested.
     source: 'QEMU 7.2: the monitor command cont'
     matches:
@@ -191,7 +196,8 @@ signatures:
     symptom: The guest does not start or is not restored.
     meaning: The host went down or its disk ran full while the guest was saved. Or a disk image was given to `virsh restore`.
     now:
-      - '`virsh managedsave-remove NAME`, then start it. For the guest that is a loss of power: what was only in memory is gone'
+      - destructive: <<risk.memory>>
+        do: '`virsh managedsave-remove NAME`, then start it. For the guest that is a loss of power: what was only in memory is gone'
     prevent: Keep room for the memory of all guests, or shut them down with the host.
     source: the messages of libvirt 11.3
     matches:
@@ -210,7 +216,8 @@ signatures:
     symptom: The instance does not start after a reboot of its host, or is not deleted.
     meaning: libvirt-guests or a suspend saved its memory, and the file is cut or from another QEMU.
     now:
-      - '`virsh managedsave-remove NAME` throws the memory away; then `openstack server reboot --hard ID`'
+      - destructive: <<risk.memory>>
+        do: '`virsh managedsave-remove NAME` throws the memory away; then `openstack server reboot --hard ID`'
     prevent: '`ON_SHUTDOWN=shutdown` for libvirt-guests.'
     source: 'libvirt 9.0: its messages'
     matches:

@@ -13,7 +13,8 @@ signatures:
     meaning: 'Likely the host lost power or space while it was written, or two programs wrote it at once: qemu-img beside a running guest, or two hosts after an evacuation without fencing. Else the storage below it failed.'
     now:
       - Make sure that no host runs the instance, and copy the file
-      - '`qemu-img check FILE`, then `qemu-img check -r all FILE`; check the file systems inside'
+      - destructive: <<risk.repair>>
+        do: '`qemu-img check FILE`, then `qemu-img check -r all FILE`; check the file systems inside'
     prevent: Fence before evacuating; no `unsafe` in `disk_cachemodes`.
     source: 'QEMU: block/qcow2.c'
     matches:
@@ -31,7 +32,8 @@ signatures:
     symptom: The guest may read wrong data, or not start.
     meaning: The host lost power or space, or two programs wrote the file. A check of an image that is in use also shows errors that are none.
     now:
-      - Stop the guest and check again. Copy the file, then `qemu-img check -r all COPY`, which may drop data
+      - destructive: <<risk.repair>>
+        do: Stop the guest and check again. Copy the file, then `qemu-img check -r all COPY`, which may drop data
       - Check the file systems in it; if that fails, restore a backup
     prevent: Never snapshot or resize a running guest's image with qemu-img.
     source: the messages of QEMU 10.0
@@ -110,7 +112,8 @@ signatures:
     symptom: The image is not converted.
     meaning: It was copied while its machine ran, or the machine was switched off hard.
     now:
-      - Shut the machine down and copy it again; or on a copy `qemu-img check -r all FILE`, which writes to it
+      - destructive: <<risk.repair>>
+        do: Shut the machine down and copy it again; or on a copy `qemu-img check -r all FILE`, which writes to it
     prevent: Export from Hyper-V instead of copying.
     source: the messages of QEMU 10.0
     instead: [nova.image-damaged]
@@ -213,7 +216,8 @@ signatures:
     symptom: The command is refused.
     meaning: 'The disk is no overlay: it is merged already, its snapshots are internal ones, or the base was named in place of the overlay. `--base` and `--top` must be paths of the chain.'
     now:
-      - '`qemu-img info -U --backing-chain FILE`; `virsh domblklist NAME`. Internal snapshots go with `virsh snapshot-delete`'
+      - destructive: <<risk.deletion>>
+        do: '`qemu-img info -U --backing-chain FILE`; `virsh domblklist NAME`. Internal snapshots go with `virsh snapshot-delete`'
     prevent: Look at the chain first.
     source: 'qemu: qemu-img.c; libvirt: storage_file/storage_source.c; seen with QEMU 10.0'
     matches:

@@ -180,7 +180,8 @@ signatures:
     symptom: Deleting, resizing or hard rebooting a UEFI instance fails.
     meaning: 'It was undefined without the flag for its variables: by hand, or by a Nova that took the host or the image for one without UEFI.'
     now:
-      - 'With the guest off: `virsh undefine --nvram INSTANCE` (`--keep-nvram` keeps its boot entries); ask Nova again'
+      - destructive: <<risk.records>>
+        do: 'With the guest off: `virsh undefine --nvram INSTANCE` (`--keep-nvram` keeps its boot entries); ask Nova again'
     prevent: Newest packages of the release, and ovmf on every host.
     source: 'libvirt: src/qemu/qemu_driver.c'
     matches:

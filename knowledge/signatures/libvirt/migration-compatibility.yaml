@@ -21,7 +21,8 @@ signatures:
       - '`tail -n 20 /var/log/libvirt/qemu/INSTANCE.log` on the target: the first error names the device'
       - Compare the packages of QEMU and iPXE on both hosts
       - Migrate cold, or `openstack server reboot --hard ID` and try again
-      - 'At a start it is a saved state of an older QEMU: `virsh managedsave-remove NAME`; what was only in memory is lost'
+      - destructive: <<risk.memory>>
+        do: 'At a start it is a saved state of an older QEMU: `virsh managedsave-remove NAME`; what was only in memory is lost'
     prevent: The same packages on all hosts; restart old instances after big upgrades.
     source: 'QEMU: migration/migration.c, migration/savevm.c, migration/ram.c'
     matches:
@@ -135,7 +136,8 @@ signatures:
     symptom: The guest stays where it is.
     meaning: libvirt does not carry its records of snapshots to another host.
     now:
-      - Save each with `virsh snapshot-dumpxml NAME SNAPSHOT`, then `virsh snapshot-delete NAME SNAPSHOT --metadata`
+      - destructive: <<risk.records>>
+        do: Save each with `virsh snapshot-dumpxml NAME SNAPSHOT`, then `virsh snapshot-delete NAME SNAPSHOT --metadata`
       - Migrate; on the target `virsh snapshot-create NAME FILE --redefine`, parents first. Copying the disks in the migration loses internal snapshots
     prevent: Remove snapshots that are no longer needed.
     source: 'libvirt: qemu/qemu_migration.c; seen with libvirt 11.3'

@@ -169,7 +169,8 @@ signatures:
     meaning: 'The source gave up (cancelled, timed out, its QEMU ended) or the connection broke. At a start: the file of the saved state is cut.'
     now:
       - The log of libvirtd and /var/log/libvirt/qemu/NAME.log on the source, at this time
-      - 'At a start: `virsh managedsave-remove NAME`; what was only in memory is lost'
+      - destructive: <<risk.memory>>
+        do: 'At a start: `virsh managedsave-remove NAME`; what was only in memory is lost'
     prevent: Depends on what the source says.
     source: the messages of QEMU 7.2
     vague: true

@@ -53,7 +53,8 @@ signatures:
     meaning: '"Not supported": a bridge of Open vSwitch is treated as a Linux bridge; the mechanism driver (once `libvirt_vif_driver`) does not fit the host, or a network of libvirt lacks its `virtualport`. OVS bridge: Open vSwitch is down or ovs-vsctl may not run. Busy: a tap of this name was left behind.'
     now:
       - '`ovs-vsctl show`; `openstack port show PORT -c binding_vif_type`'
-      - 'Left behind: `ip link delete TAP`, then a hard reboot of the instance'
+      - destructive: <<risk.traffic>>
+        do: 'Left behind: `ip link delete TAP`, then a hard reboot of the instance'
       - "Without Nova: `<virtualport type='openvswitch'/>` in the interface or network"
     prevent: One kind of switch for each host.
     source: 'libvirt 9.0: its messages'

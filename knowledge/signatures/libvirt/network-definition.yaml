@@ -44,7 +44,8 @@ signatures:
       - 'Not in `virsh -c qemu:///system net-list --all`: `virsh net-define /usr/share/libvirt/networks/default.xml`'
       - '`virsh net-list --all; virsh net-start NAME; virsh net-autostart NAME`'
       - 'It does not start: port 53 of its address is taken, or the range exists on another interface'
-      - '"File exists": `ip link delete virbr0` first. An error of the firewall: `firewall_backend` in /etc/libvirt/network.conf'
+      - destructive: <<risk.traffic>>
+        do: '"File exists": `ip link delete virbr0` first. An error of the firewall: `firewall_backend` in /etc/libvirt/network.conf'
     prevent: '`virsh net-autostart`. Nova does not need the network `default`.'
     source: 'libvirt: src/network/bridge_driver.c'
     matches:
@@ -65,7 +66,8 @@ signatures:
     symptom: '`net-start` is refused.'
     meaning: Nothing is wrong. A change by `net-edit` counts only after the network was stopped.
     now:
-      - '`virsh net-destroy NETWORK; virsh net-start NETWORK` cuts running guests off until they are started anew; `virsh net-update` changes DHCP without that'
+      - destructive: <<risk.traffic>>
+        do: '`virsh net-destroy NETWORK; virsh net-start NETWORK` cuts running guests off until they are started anew; `virsh net-update` changes DHCP without that'
     prevent: Scripts ask `virsh net-info` first.
     source: the messages of libvirt 11.3
     matches:
@@ -258,7 +260,8 @@ signatures:
     symptom: The network stays as it is.
     meaning: A range is deleted and added, not modified. An entry must match one that is there, in the running or in the stored network. The sections are `ip-dhcp-host`, `ip-dhcp-range` and `dns-host`; address, bridge and mode cannot be changed so.
     now:
-      - '`virsh net-dumpxml NETWORK`, also with `--inactive`. For the rest: `net-edit`, `net-destroy`, `net-start`, which cuts running guests off until they are started anew'
+      - destructive: <<risk.traffic>>
+        do: '`virsh net-dumpxml NETWORK`, also with `--inactive`. For the rest: `net-edit`, `net-destroy`, `net-start`, which cuts running guests off until they are started anew'
     prevent: Always give `--live --config`.
     source: 'libvirt: conf/network_conf.c, tools/virsh-network.c; seen with libvirt 11.3'
     instead: [libvirt.dhcp-entry, libvirt.function-absent]

@@ -12,7 +12,8 @@ signatures:
     meaning: 'A backup, snapshot, clone or migration runs, or broke off and left its lock: the host was restarted, or the storage was full or away.'
     now:
       - 'Look for the task in the task list. Only when none runs: `qm unlock VMID`'
-      - 'After a broken snapshot: `qm delsnapshot VMID NAME`; `--force` removes only its entry'
+      - destructive: <<risk.deletion>>
+        do: 'After a broken snapshot: `qm delsnapshot VMID NAME`; `--force` removes only its entry'
     prevent: No reboot while backups run.
     source: 'Proxmox qemu-server: PVE/CLI/qm.pm'
     matches:

@@ -60,7 +60,8 @@ signatures:
     meaning: 'The line does not say why. Usual are too little memory, a disk or device that QEMU may not open, a saved state that this QEMU cannot load, and a crash. After a power cut or an upgrade: `virsh managedsave-remove` drops the saved state. With a PCI device of the host: the IOMMU is off.'
     now:
       - The last lines of /var/log/libvirt/qemu/NAME.log; `dmesg` for the OOM killer, AppArmor and SELinux
-      - '`virsh dominfo NAME` shows a managed save: `virsh managedsave-remove NAME`; what was only in memory is lost'
+      - destructive: <<risk.memory>>
+        do: '`virsh dominfo NAME` shows a managed save: `virsh managedsave-remove NAME`; what was only in memory is lost'
     prevent: Keep that log when a guest is deleted.
     source: the messages of libvirt 11.3
     vague: true

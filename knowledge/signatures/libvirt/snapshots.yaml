@@ -35,7 +35,8 @@ signatures:
     symptom: The command is refused.
     meaning: Internal snapshots are only in qcow2, and `qemu-img convert` does not copy them. An external snapshot is a file of its own. To resume, every writable disk must have the snapshot.
     now:
-      - '`qemu-img snapshot -l FILE`; `qemu-img info FILE`. If only libvirt still lists it: `virsh snapshot-delete NAME SNAPSHOT --metadata`'
+      - destructive: <<risk.records>>
+        do: '`qemu-img snapshot -l FILE`; `qemu-img info FILE`. If only libvirt still lists it: `virsh snapshot-delete NAME SNAPSHOT --metadata`'
     prevent: Make and remove snapshots with one tool.
     source: 'qemu: qemu-img.c, migration/savevm.c; seen with QEMU 10.0'
     matches:
@@ -58,7 +59,8 @@ signatures:
     meaning: After it an external snapshot was made, or the disk was moved or renamed.
     now:
       - '`virsh snapshot-dumpxml NAME SNAPSHOT` against `virsh domblklist NAME`; merge the overlay first with `virsh blockcommit NAME DISK --active --shallow --pivot`. It writes into the file below, which no other guest may use'
-      - 'Moved: `virsh snapshot-delete NAME SNAPSHOT --metadata`, and with the guest off `qemu-img snapshot -d SNAPSHOT FILE`'
+      - destructive: <<risk.deletion>>
+        do: 'Moved: `virsh snapshot-delete NAME SNAPSHOT --metadata`, and with the guest off `qemu-img snapshot -d SNAPSHOT FILE`'
     prevent: Do not mix internal and external snapshots.
     source: 'libvirt: qemu/qemu_snapshot.c'
     matches:
@@ -76,7 +78,8 @@ signatures:
     symptom: The guest does not start.
     meaning: It was made by qemu-img or while the guest was off; `-loadvm` needs one made by `savevm`.
     now:
-      - 'With the guest off: `qemu-img snapshot -a SNAPSHOT FILE`, which drops all that was written since; then start without `-loadvm`'
+      - destructive: <<risk.writes>>
+        do: 'With the guest off: `qemu-img snapshot -a SNAPSHOT FILE`, which drops all that was written since; then start without `-loadvm`'
     prevent: Look at the column VM_SIZE of `qemu-img snapshot -l`.
     source: 'qemu: migration/savevm.c'
     matches:
@@ -137,7 +140,8 @@ signatures:
     meaning: 'Before version 9 libvirt only makes them. The overlay holds everything written since: never remove that file by hand.'
     now:
       - 'To merge and keep the present state: `virsh blockcommit NAME vda --active --shallow --pivot --wait`, for each disk. It writes into the file below, which no other guest may use; without `--shallow` into the lowest one, often a shared template'
-      - 'When `virsh domblklist NAME` shows that file again: `virsh snapshot-delete NAME SNAP --metadata`'
+      - destructive: <<risk.records>>
+        do: 'When `virsh domblklist NAME` shows that file again: `virsh snapshot-delete NAME SNAP --metadata`'
     prevent: Use libvirt 9.9 or later, or internal snapshots.
     source: the messages in the packages of Debian 12
     matches:
@@ -157,8 +161,10 @@ signatures:
     symptom: The guest stays as it is.
     meaning: The devices of the guest changed since the snapshot, or it has a saved memory state that would no longer fit its disks.
     now:
-      - Shut the guest down and revert again. A revert loses all that was written since the snapshot
-      - '`virsh snapshot-revert NAME SNAP --force` ends the running QEMU to do so'
+      - destructive: <<risk.writes>>
+        do: Shut the guest down and revert again. A revert loses all that was written since the snapshot
+      - destructive: <<risk.memory>>
+        do: '`virsh snapshot-revert NAME SNAP --force` ends the running QEMU to do so'
     prevent: Take a new snapshot after changing devices.
     source: the messages of libvirt 11.3
     instead: [libvirt.guest-differs]
@@ -214,7 +220,8 @@ signatures:
     symptom: The instance cannot be deleted or hard rebooted.
     meaning: Somebody, or a backup program, made them with libvirt, past Nova.
     now:
-      - '`virsh snapshot-list NAME`; `virsh snapshot-delete --metadata NAME SNAPSHOT`; for checkpoints `checkpoint-delete --metadata`'
+      - destructive: <<risk.records>>
+        do: '`virsh snapshot-list NAME`; `virsh snapshot-delete --metadata NAME SNAPSHOT`; for checkpoints `checkpoint-delete --metadata`'
       - libvirt cannot go back to them afterwards, and the next backup must be a full one
     prevent: Snapshots through Nova only.
     source: 'libvirt 11.3: the text in its library'
@@ -277,7 +284,8 @@ signatures:
     symptom: Incremental backups fail.
     meaning: QEMU writes bitmaps only when it stops cleanly. The guest or its host crashed, or the disk was copied or replaced.
     now:
-      - '`virsh checkpoint-delete NAME CHECKPOINT --metadata` for each checkpoint; then make a full backup, with new names'
+      - destructive: <<risk.records>>
+        do: '`virsh checkpoint-delete NAME CHECKPOINT --metadata` for each checkpoint; then make a full backup, with new names'
     prevent: Let the backup fall back to a full one.
     source: the messages of libvirt 11.3
     matches:

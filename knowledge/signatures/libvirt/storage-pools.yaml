@@ -50,7 +50,8 @@ signatures:
     meaning: A directory belongs to one pool only. virt-install and virt-manager make a pool by themselves for each directory in which they find a disk.
     now:
       - '`virsh pool-list --all; virsh pool-dumpxml POOL`: use that pool'
-      - Or `virsh pool-destroy POOL; virsh pool-undefine POOL`, which keep its files; `pool-delete` does not
+      - destructive: <<risk.records>>
+        do: Or `virsh pool-destroy POOL; virsh pool-undefine POOL`, which keep its files; `pool-delete` does not
     prevent: Name the existing pool in the tool.
     source: the messages of libvirt 11.3
     matches:
@@ -70,7 +71,8 @@ signatures:
     symptom: The command is refused.
     meaning: A pool is stopped with `pool-destroy`, which deletes nothing. `pool-undefine` then forgets it; `pool-delete` removes its directory, and only an empty one.
     now:
-      - 'To forget it and keep the files: `virsh pool-destroy POOL; virsh pool-undefine POOL`. To read it anew: `virsh pool-refresh POOL`'
+      - destructive: <<risk.records>>
+        do: 'To forget it and keep the files: `virsh pool-destroy POOL; virsh pool-undefine POOL`. To read it anew: `virsh pool-refresh POOL`'
     prevent: '`virsh pool-list --all` first.'
     source: 'libvirt: storage/storage_driver.c; seen with libvirt 11.3'
     matches:
@@ -129,7 +131,8 @@ signatures:
     meaning: The pool was defined and never built, its disk is not mounted, or the directory was removed. virt-install leaves a pool for each directory from which it took an image.
     now:
       - '`virsh pool-list --all`; mount its disk, or for a new pool `virsh pool-build POOL`; `virsh pool-start POOL`'
-      - 'No longer needed: `virsh pool-undefine POOL`'
+      - destructive: <<risk.records>>
+        do: 'No longer needed: `virsh pool-undefine POOL`'
     prevent: Undefine a pool before its directory is removed.
     source: the messages of libvirt 9.0
     matches:
@@ -148,7 +151,8 @@ signatures:
     meaning: '`pool-build` would format it. For a volume group or file system that exists, no build is needed.'
     now:
       - '`lsblk -f DEVICE`; if that is the pool, only `virsh pool-start POOL`'
-      - '`virsh pool-build POOL --overwrite` destroys all data on the device'
+      - destructive: <<risk.disk>>
+        do: '`virsh pool-build POOL --overwrite` destroys all data on the device'
     prevent: Name devices by /dev/disk/by-id.
     source: the messages of libvirt 11.3
     matches:

@@ -175,7 +175,8 @@ signatures:
     meaning: An earlier try left its guest defined, also when it is shut off.
     now:
       - '`virsh list --all; virsh domblklist NAME`; take another name or disk'
-      - 'If that guest is not needed: `virsh undefine NAME`, with `--nvram` for UEFI. Its disks stay; its XML, UEFI variables and TPM state are deleted'
+      - destructive: <<risk.records>>
+        do: 'If that guest is not needed: `virsh undefine NAME`, with `--nvram` for UEFI. Its disks stay; its XML, UEFI variables and TPM state are deleted'
     prevent: Never start two guests with one disk.
     source: 'virt-manager: virtManager/device/addstorage.py; virt-manager: virtManager/addhardware.py; virt-manager: virtinst/devices/interface.py'
     matches:

@@ -108,7 +108,8 @@ signatures:
     meaning: masakari-engine was down or cut off from RabbitMQ, or the recovery failed twice. It is not tried again.
     now:
       - '`openstack notification show ID`, and the log of the engine for that id'
-      - 'When the host is surely off: `openstack server evacuate ID`; a local disk is made anew from its image'
+      - destructive: <<risk.evacuation>>
+        do: 'When the host is surely off: `openstack server evacuate ID`; a local disk is made anew from its image'
       - 'From Nova 2023.1 on it may arrive stopped: `openstack server start ID`'
     prevent: Try the failure of a host before users come.
     source: 'Masakari: engine/manager.py'
@@ -187,7 +188,8 @@ signatures:
     now:
       - '`openstack segment host list SEGMENT`: is a host reserved, and not on maintenance?'
       - '`openstack segment host update SEGMENT HOST --reserved True`, or `openstack segment update SEGMENT --recovery_method auto`'
-      - 'When the host is surely off: `openstack server evacuate ID`; the data of a local disk is lost'
+      - destructive: <<risk.evacuation>>
+        do: 'When the host is surely off: `openstack server evacuate ID`; the data of a local disk is lost'
       - 'From Nova 2023.1 on it may arrive stopped: `openstack server start ID`'
     prevent: 'recovery_method auto_priority or rh_priority: the one when the other fails.'
     source: 'masakari: masakari/exception.py, masakari/engine/drivers/taskflow/driver.py'
@@ -213,7 +215,8 @@ signatures:
     meaning: Nova refused (host counts as up, no room) or took longer than wait_period_after_evacuation. Or the disks are not on shared storage, or the segment has no other host.
     now:
       - '`openstack server list --all-projects --host DEAD-HOST`'
-      - '`openstack compute service list`: the host must be down, and surely switched off; then `openstack server evacuate ID`. A local disk is made anew from its image: its data is lost'
+      - destructive: <<risk.evacuation>>
+        do: '`openstack compute service list`: the host must be down, and surely switched off; then `openstack server evacuate ID`. A local disk is made anew from its image: its data is lost'
       - 'From Nova 2023.1 on it may arrive stopped: `openstack server start ID`'
       - 'Nova still counted the host as up: `wait_period_after_service_update` in masakari.conf must be longer than `service_down_time` of Nova'
     prevent: Keep the room of one host free; raise the wait when instances have large disks.

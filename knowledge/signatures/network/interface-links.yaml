@@ -156,7 +156,8 @@ signatures:
     meaning: 'Mostly it is left over, a name without a namespace behind it: the container that had made it was restarted, or /run/netns was mounted anew. Else the namespace was just deleted, or the caller lacks the rights.'
     now:
       - 'As root, where the agent runs (in its container, if it has one): `ip netns exec NAME true`. Seen from elsewhere, a healthy namespace can look broken'
-      - 'Only if that fails: `ip netns delete NAME`, then restart the agent, which makes it again. That router or DHCP server is away on this host until then'
+      - destructive: <<risk.traffic>>
+        do: 'Only if that fails: `ip netns delete NAME`, then restart the agent, which makes it again. That router or DHCP server is away on this host until then'
     prevent: /run/netns shared with the host (`:shared`) in containers of Neutron.
     source: 'ip-netns(8); pyroute2: netns'
     matches:

@@ -73,7 +73,8 @@ signatures:
     symptom: A port cannot be made.
     meaning: Another port has it, perhaps one that was left behind by a deleted instance.
     now:
-      - '`openstack port list --fixed-ip ip-address=ADDRESS`; no device, and not kept for a virtual address or a trunk: `openstack port delete ID`'
+      - destructive: <<risk.records>>
+        do: '`openstack port list --fixed-ip ip-address=ADDRESS`; no device, and not kept for a virtual address or a trunk: `openstack port delete ID`'
     prevent: Let Neutron choose.
     source: 'neutron-lib: neutron_lib/exceptions/__init__.py'
     matches:
@@ -91,7 +92,8 @@ signatures:
     symptom: The subnet or router is not changed.
     meaning: A router holds the present gateway. Or the router was to get the address of the physical gateway as its own.
     now:
-      - 'To change the gateway: `openstack router remove subnet ROUTER SUBNET` (instances lose their way out), set it, add the subnet again'
+      - destructive: <<risk.traffic>>
+        do: 'To change the gateway: `openstack router remove subnet ROUTER SUBNET` (instances lose their way out), set it, add the subnet again'
       - Give the outer side of a router an address from the allocation pool
     prevent: Settle the gateway before routers are added.
     source: 'Neutron Queens: common/exceptions.py; Neutron: db/l3_db.py'

@@ -39,7 +39,8 @@ signatures:
     now:
       - '`ip netns pids NAMESPACE`: does anything still run in it?'
       - '`neutron-netns-cleanup --config-file /etc/neutron/neutron.conf --config-file /etc/neutron/dhcp_agent.ini`, then restart the agent'
-      - That removes empty namespaces only. `--force` removes those in use too, and cuts off all routers and DHCP of this host
+      - destructive: <<risk.traffic>>
+        do: That removes empty namespaces only. `--force` removes those in use too, and cuts off all routers and DHCP of this host
     prevent: Run neutron-netns-cleanup at boot, before the agents.
     source: 'iproute2: ip/ipnetns.c; neutron: neutron/cmd/netns_cleanup.py'
     matches:

@@ -13,7 +13,8 @@ signatures:
     now:
       - '`openstack network agent list`: XXX under Alive marks them; read their logs'
       - 'All at once: look at RabbitMQ, the load of neutron-server, and the clocks (`chronyc tracking`)'
-      - 'A host that is gone or was renamed: `openstack network agent delete ID`'
+      - destructive: <<risk.records>>
+        do: 'A host that is gone or was renamed: `openstack network agent delete ID`'
     prevent: agent_down_time at least twice report_interval plus the broker's failover.
     source: 'neutron: neutron/db/agents_db.py'
     audit: [OS08]
@@ -34,7 +35,8 @@ signatures:
     now:
       - 'On that host: `systemctl status neutron-*agent ovn-controller`; the last lines of its log'
       - '`chronyc tracking`: more than agent_down_time (75 s) apart counts as dead'
-      - 'The host is gone for good: `openstack network agent delete ID`'
+      - destructive: <<risk.records>>
+        do: 'The host is gone for good: `openstack network agent delete ID`'
     prevent: Watch `openstack network agent list`.
     source: 'neutron.conf: agent_down_time; python-neutronclient output'
     matches:
@@ -155,7 +157,8 @@ signatures:
     symptom: Their reports fail, and ports of this host are not bound.
     meaning: The agent was registered twice, by two servers at once or from a cloned host.
     now:
-      - '`openstack network agent list --host HOST`; delete the dead one with `openstack network agent delete`. Note its routers and networks first: they lose this agent'
+      - destructive: <<risk.records>>
+        do: '`openstack network agent list --host HOST`; delete the dead one with `openstack network agent delete`. Note its routers and networks first: they lose this agent'
       - Give each machine a name of its own
     prevent: Rename clones before their agents start.
     source: 'Neutron 2014.1: extensions/agent.py'

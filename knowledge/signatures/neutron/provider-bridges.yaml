@@ -123,7 +123,8 @@ signatures:
     meaning: 'Mostly the interface is in another bridge or a bond already: one of the host, or a brq bridge left from a deleted network. Else it is a bridge itself, or wireless.'
     now:
       - '`ip -br link show NIC; bridge link`'
-      - Remove the old bridge if it has no tap device and no address of the host (`ip link delete brqOLD`), or map an interface that is free; restart the agent
+      - destructive: <<risk.traffic>>
+        do: Remove the old bridge if it has no tap device and no address of the host (`ip link delete brqOLD`), or map an interface that is free; restart the agent
     prevent: Give Neutron an interface of its own.
     source: 'neutron (Yoga): plugins/ml2/drivers/linuxbridge/agent/linuxbridge_neutron_agent.py'
     matches:

@@ -153,7 +153,8 @@ signatures:
     now:
       - '`virsh list --all`; `openstack compute service list`'
       - 'They are of this cloud: put back the old `[DEFAULT] host` or `transport_url`'
-      - 'They are surely left over: `virsh destroy NAME; virsh undefine --nvram NAME`'
+      - destructive: <<risk.memory>>
+        do: 'They are surely left over: `virsh destroy NAME; virsh undefine --nvram NAME`'
     prevent: Clean a host before it joins; run nothing else in its libvirt.
     source: 'nova: nova/compute/manager.py, _sanity_check_new_host()'
     matches:

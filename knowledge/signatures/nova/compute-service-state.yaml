@@ -14,7 +14,8 @@ signatures:
       - '`openstack compute service list`; `ssh HOST systemctl status nova-compute`'
       - 'It runs: its log for errors of RabbitMQ, `chronyc tracking`, and `timeout 10 virsh list` for a libvirt that hangs'
       - 'Host dead: make sure that it is off (fencing), then `openstack compute service set --down HOST nova-compute`'
-      - 'Evacuate with microversion 2.94 or lower (2.95 leaves instances stopped). Local disks are made anew from the image: their data is lost'
+      - destructive: <<risk.evacuation>>
+        do: 'Evacuate with microversion 2.94 or lower (2.95 leaves instances stopped). Local disks are made anew from the image: their data is lost'
     prevent: Fencing and instance HA.
     source: 'nova: nova/scheduler/filters/compute_filter.py; measured: evacuation 15-23 s'
     audit: [IH01, IH02]
@@ -74,7 +75,8 @@ signatures:
     now:
       - '`openstack compute service list --host HOST --long`'
       - 'Forced down, and it is well again: `openstack --os-compute-api-version 2.11 compute service set --up HOST nova-compute`'
-      - 'The host is dead and fenced: `openstack server evacuate ID`; local disks are made anew from the image, and their data is lost'
+      - destructive: <<risk.evacuation>>
+        do: 'The host is dead and fenced: `openstack server evacuate ID`; local disks are made anew from the image, and their data is lost'
       - 'From Nova 2023.1 on it may arrive stopped: `openstack server start ID`'
     prevent: Alert on compute services that are down.
     source: 'nova: nova/exception.py'

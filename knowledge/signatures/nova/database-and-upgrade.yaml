@@ -89,7 +89,8 @@ signatures:
     symptom: Nothing is purged.
     meaning: '`--before` takes a date, not words such as yesterday.'
     now:
-      - '`nova-manage db purge --before "$(date -d ''90 days ago'' +%F)"`, after `db archive_deleted_rows`. It deletes the archived rows for good'
+      - destructive: <<risk.deletion>>
+        do: '`nova-manage db purge --before "$(date -d ''90 days ago'' +%F)"`, after `db archive_deleted_rows`. It deletes the archived rows for good'
     prevent: Watch the exit code in cron.
     source: 'nova: cmd/manage.py; seen with Nova 2025.1'
     matches:
@@ -145,7 +146,8 @@ signatures:
     symptom: The service does not start after an upgrade. Where the line is only a warning, it starts all the same.
     meaning: Either this host was left behind, or records of old compute hosts (also of dead ones) are still in the database.
     now:
-      - '`openstack compute service list`; `openstack compute service delete ID` only for hosts that are gone for good and have no instances: it deletes their records in Placement too'
+      - destructive: <<risk.records>>
+        do: '`openstack compute service list`; `openstack compute service delete ID` only for hosts that are gone for good and have no instances: it deletes their records in Placement too'
       - Upgrade the hosts that were left behind, one release at a time
       - 'During an upgrade over several releases: `[workarounds] disable_compute_service_check_for_ffu = true` on the controllers, until the hosts have followed'
     prevent: '`nova-status upgrade check` before each upgrade; delete the service of a host that is taken away.'

@@ -30,7 +30,8 @@ signatures:
     symptom: None, if it comes once.
     meaning: 'The instance was just resized, moved or deleted. Every minute for the same one: libvirt still has the definition of a guest that is gone or elsewhere, or its storage is not mounted.'
     now:
-      - 'If it stays: `virsh list --all` against `openstack server list --all-projects --host HOST`; `virsh undefine NAME` only for a guest that is not of this host'
+      - destructive: <<risk.records>>
+        do: 'If it stays: `virsh list --all` against `openstack server list --all-projects --host HOST`; `virsh undefine NAME` only for a guest that is not of this host'
     prevent: Nothing.
     source: 'nova: nova/virt/libvirt/driver.py'
     matches:
@@ -141,7 +142,8 @@ signatures:
     meaning: The image has snapshots, made by a backup tool or left by a resize. Or a client still has it open.
     now:
       - '`rbd snap ls POOL/IMAGE`, `rbd children POOL/IMAGE@SNAP`, `rbd status POOL/IMAGE`'
-      - 'Only when the instance is gone and no snapshot is needed: `rbd snap purge` and `rbd rm`, which cannot be undone'
+      - destructive: <<risk.deletion>>
+        do: 'Only when the instance is gone and no snapshot is needed: `rbd snap purge` and `rbd rm`, which cannot be undone'
     prevent: Let backup tools remove their snapshots.
     source: 'nova: nova/storage/rbd_utils.py'
     matches:

@@ -15,7 +15,8 @@ signatures:
       - '`openstack compute service list --host HOST`'
       - 'vm_state resized: `openstack server resize confirm ID`. Stopped, paused or shelved: start, unpause or unshelve it'
       - 'Stuck or in error: be sure that no job runs (`virsh domjobinfo INSTANCE`), and that guest and disks are on the host that Nova names'
-      - Only then `openstack server set --state active ID` and `openstack server reboot --hard ID`, which cuts its power
+      - destructive: <<risk.split-brain>>
+        do: Only then `openstack server set --state active ID` and `openstack server reboot --hard ID`, which cuts its power
     prevent: Scripts wait for the end of one step, with `--wait`.
     source: 'nova: nova/api/openstack/common.py'
     matches:
@@ -94,7 +95,8 @@ signatures:
     meaning: Ordinary for a short time. If it stays, nova-compute on its host is down or did not get the message.
     now:
       - '`openstack compute service list --host HOST`; restart nova-compute there, which takes such tasks up again'
-      - Only then `openstack server set --state error ID`, and ask again
+      - destructive: <<risk.state>>
+        do: Only then `openstack server set --state error ID`, and ask again
     prevent: Watch the state of the compute services.
     source: 'nova: nova/compute/manager.py, _init_instance()'
     matches:

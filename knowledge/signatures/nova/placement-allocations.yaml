@@ -39,7 +39,8 @@ signatures:
     now:
       - '`openstack resource provider usage show ID` against `virsh list --all` on the host'
       - '`openstack server migration list --host HOST`: a resize that is not confirmed counts on both hosts'
-      - 'More than runs there: `nova-manage placement audit --verbose`. While no migration runs, `--delete` removes what it lists; `nova-manage placement heal_allocations` adds what is missing'
+      - destructive: <<risk.records>>
+        do: 'More than runs there: `nova-manage placement audit --verbose`. While no migration runs, `--delete` removes what it lists; `nova-manage placement heal_allocations` adds what is missing'
     prevent: Delete instances while their host is up.
     source: 'placement: placement/objects/allocation.py; nova-manage(1): placement audit'
     matches:
@@ -111,7 +112,8 @@ signatures:
     symptom: Hosts look fuller than they are.
     meaning: The instance was deleted while its host was down, or a move broke off.
     now:
-      - 'While no instance is built or moved: `nova-manage placement audit --verbose`, read it, then again with `--delete`. Not if other services use this Placement'
+      - destructive: <<risk.records>>
+        do: 'While no instance is built or moved: `nova-manage placement audit --verbose`, read it, then again with `--delete`. Not if other services use this Placement'
     prevent: Run the audit after failures of hosts.
     source: 'nova: nova/cmd/manage.py'
     matches:
@@ -132,9 +134,11 @@ signatures:
     symptom: Hosts look fuller than they are; no host is found although there is room.
     meaning: A migration or evacuation broke off, or an instance was deleted while the host was down. During a move the line is ordinary.
     now:
-      - '`nova-manage placement audit --verbose` (since Ussuri); with `--delete` it removes what belongs to nobody'
+      - destructive: <<risk.records>>
+        do: '`nova-manage placement audit --verbose` (since Ussuri); with `--delete` it removes what belongs to nobody'
       - '`openstack resource provider allocation show INSTANCE`'
-      - 'On two hosts, and no move is under way: `openstack resource provider allocation delete INSTANCE`, then `nova-manage placement heal_allocations --instance INSTANCE`'
+      - destructive: <<risk.records>>
+        do: 'On two hosts, and no move is under way: `openstack resource provider allocation delete INSTANCE`, then `nova-manage placement heal_allocations --instance INSTANCE`'
     prevent: Run the audit after failed migrations and evacuations.
     source: 'nova: nova/compute/resource_tracker.py'
     atLeast: 3

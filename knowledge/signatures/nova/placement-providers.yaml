@@ -149,7 +149,8 @@ signatures:
     meaning: Two updates at once (retried), or a host was renamed or rebuilt and its old resource provider holds the name. If the line before says "Got" with another number than 409, Placement itself fails.
     now:
       - 'A single line needs nothing: Nova tries again'
-      - 'It stays: `openstack resource provider list --name HOST`. If that old provider has no allocations, `openstack resource provider delete UUID`; restart nova-compute'
+      - destructive: <<risk.records>>
+        do: 'It stays: `openstack resource provider list --name HOST`. If that old provider has no allocations, `openstack resource provider delete UUID`; restart nova-compute'
       - 'It has some: `nova-manage placement audit --verbose` shows those that are left over; do not delete those of living instances'
     prevent: Remove the compute service before rebuilding its host.
     source: 'nova: nova/exception.py'
@@ -171,8 +172,10 @@ signatures:
     meaning: The compute service was deleted and registered anew, or the host was installed again; its old provider stayed. Or two hosts have the same name.
     now:
       - Did the name of the host change (short or full, `[DEFAULT] host`)? Put the old one back and restart nova-compute
-      - 'Else `openstack resource provider list --name HOST`; if `openstack resource provider show UUID --allocations` shows none: `openstack resource provider delete UUID`'
-      - 'It has some: `nova-manage placement audit --verbose` lists those of instances that are gone, and `--delete` removes them. Move living instances away first'
+      - destructive: <<risk.records>>
+        do: 'Else `openstack resource provider list --name HOST`; if `openstack resource provider show UUID --allocations` shows none: `openstack resource provider delete UUID`'
+      - destructive: <<risk.records>>
+        do: 'It has some: `nova-manage placement audit --verbose` lists those of instances that are gone, and `--delete` removes them. Move living instances away first'
     prevent: Keep /var/lib/nova/compute_id when a host is installed anew.
     source: 'nova: nova/scheduler/client/report.py; nova manual: Orphaned resource allocations'
     matches:
@@ -192,7 +195,8 @@ signatures:
     meaning: 'An old provider has its name: the host was installed again, renamed, or its service was deleted. Else Placement is not reached or refuses: a firewall on 8778, `[placement]` in nova.conf, or its database.'
     now:
       - The error before this line has the answer of Placement
-      - '`openstack resource provider list --name HOST`; if it has no allocations, `openstack resource provider delete UUID`; restart nova-compute'
+      - destructive: <<risk.records>>
+        do: '`openstack resource provider list --name HOST`; if it has no allocations, `openstack resource provider delete UUID`; restart nova-compute'
     prevent: Stop nova-compute before its service is deleted.
     source: 'nova: scheduler/client/report.py'
     matches:

@@ -167,7 +167,8 @@ signatures:
     symptom: Instances of a dead host stay down.
     meaning: Nova evacuates only from a host that it takes for down. nova-compute there still runs, or service_down_time (60 s) has not passed since its last report. From a living host instances are migrated.
     now:
-      - 'Be sure that the host is off, then `openstack compute service set --down HOST nova-compute` and evacuate again. Local disks are made anew from the image: their data is lost'
+      - destructive: <<risk.evacuation>>
+        do: 'Be sure that the host is off, then `openstack compute service set --down HOST nova-compute` and evacuate again. Local disks are made anew from the image: their data is lost'
       - 'The host is alive: `openstack server migrate --live-migration ID`'
     prevent: force-down after fencing instead of waiting.
     source: 'nova: nova/exception.py; CubeCOS PR 1274'
@@ -189,7 +190,8 @@ signatures:
     meaning: 'A request before API 2.14 says whether storage is shared, and the target sees otherwise: the flag is wrong, or the share is not mounted there.'
     now:
       - '`findmnt -T /var/lib/nova/instances` on the target; mount the share first, or the disk is made anew from the image'
-      - '`openstack --os-compute-api-version 2.14 server evacuate ID`: Nova finds out by itself'
+      - destructive: <<risk.evacuation>>
+        do: '`openstack --os-compute-api-version 2.14 server evacuate ID`: Nova finds out by itself'
     prevent: '`RequiresMountsFor=/var/lib/nova/instances` in the unit of nova-compute.'
     source: 'nova: nova/compute/manager.py'
     matches:

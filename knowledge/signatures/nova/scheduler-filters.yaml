@@ -56,7 +56,8 @@ signatures:
     symptom: '"No valid host was found".'
     meaning: The flavor needs more memory, processors or disk than a host has left. Disk is the free space of /var/lib/nova/instances, also for an instance that boots from a volume; stopped instances count.
     now:
-      - Take a smaller flavor, delete instances, or give that directory more space
+      - destructive: <<risk.deletion>>
+        do: Take a smaller flavor, delete instances, or give that directory more space
       - Or raise `ram_allocation_ratio`, `cpu_allocation_ratio`, `disk_allocation_ratio`; lower `reserved_host_memory_mb`
     prevent: Keep the room of one host free.
     source: 'nova: filters.py'

@@ -69,7 +69,8 @@ signatures:
     symptom: A zone is not renamed, or an aggregate not deleted.
     meaning: Instances remember their zone, so it keeps its name while it has any. An aggregate is deleted only without hosts.
     now:
-      - Move or delete the instances; `openstack aggregate remove host AGGREGATE HOST`
+      - destructive: <<risk.deletion>>
+        do: Move or delete the instances; `openstack aggregate remove host AGGREGATE HOST`
     prevent: Name the zones before the first instance.
     source: 'nova: compute/api.py'
     matches:

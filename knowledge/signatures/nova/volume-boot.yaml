@@ -166,8 +166,10 @@ signatures:
     meaning: Nova never detaches a root volume, and puts a new image on it only since Zed, with API 2.93.
     now:
       - 'To repair it: `openstack --os-compute-api-version 2.87 server rescue --image RESCUE-IMAGE ID`'
-      - 'To replace its content, which erases all data on it: `openstack --os-compute-api-version 2.93 server rebuild --reimage-boot-volume --image IMAGE ID`'
-      - 'To free it: delete the instance, once `delete_on_termination` is surely false'
+      - destructive: <<risk.deletion>>
+        do: 'To replace its content, which erases all data on it: `openstack --os-compute-api-version 2.93 server rebuild --reimage-boot-volume --image IMAGE ID`'
+      - destructive: <<risk.deletion>>
+        do: 'To free it: delete the instance, once `delete_on_termination` is surely false'
     prevent: Keep data on volumes of their own.
     source: 'nova: nova/api/openstack/compute/volume_attachments.py, nova/compute/api.py'
     matches:

@@ -51,7 +51,8 @@ signatures:
     symptom: The command fails with 400 or 403.
     meaning: It still has listeners or pools; the quota of Octavia, which is its own, is used up; or the network of the address has no subnet, or is not in `valid_vip_networks`.
     now:
-      - '`openstack loadbalancer quota show PROJECT`; `loadbalancer delete --cascade ID` deletes all its parts too'
+      - destructive: <<risk.deletion>>
+        do: '`openstack loadbalancer quota show PROJECT`; `loadbalancer delete --cascade ID` deletes all its parts too'
     prevent: 'Delete load balancers in ERROR: they count.'
     source: 'octavia: api/v2/controllers/load_balancer.py, common/exceptions.py'
     matches:
@@ -213,7 +214,8 @@ signatures:
     meaning: A listener has one default pool; others are reached by L7 policies. A pool to which a policy leads cannot be deleted.
     now:
       - 'A further pool: `openstack loadbalancer pool create --loadbalancer ID …` in place of `--listener`'
-      - 'To delete it: first `openstack loadbalancer l7policy delete POLICY`'
+      - destructive: <<risk.records>>
+        do: 'To delete it: first `openstack loadbalancer l7policy delete POLICY`'
     prevent: Delete from the policies down, or with `--cascade`.
     source: 'octavia: api/v2/controllers/pool.py'
     matches:
@@ -232,7 +234,8 @@ signatures:
     symptom: It stays.
     meaning: Its listeners and pools must go first, or with it.
     now:
-      - '`openstack loadbalancer delete --cascade BALANCER` deletes all of them'
+      - destructive: <<risk.deletion>>
+        do: '`openstack loadbalancer delete --cascade BALANCER` deletes all of them'
     prevent: Use --cascade in scripts.
     source: 'Octavia: api/v2/controllers/load_balancer.py'
     instead: [octavia.request-refused]

@@ -113,7 +113,8 @@ signatures:
     meaning: Nova was away when it should have been deleted, or the database was restored from a backup.
     now:
       - '`openstack server list --all-projects --name amphora-ID`; `openstack loadbalancer amphora list` must not have it'
-      - 'After a restore of the database it may still carry traffic: check that first, then `openstack server delete SERVER`'
+      - destructive: <<risk.deletion>>
+        do: 'After a restore of the database it may still carry traffic: check that first, then `openstack server delete SERVER`'
     prevent: Nothing.
     source: 'octavia: octavia/amphorae/drivers/health/heartbeat_udp.py'
     matches:

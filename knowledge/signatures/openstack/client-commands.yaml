@@ -172,7 +172,8 @@ signatures:
     now:
       - 'An endpoint needs its service first: `openstack service create --name NAME TYPE`'
       - '`openstack role list`, `project list`, `service list` …; add `--domain` or `--user-domain`, or give the id'
-      - 'A service that is there twice: `openstack service delete ID` for the one without endpoints'
+      - destructive: <<risk.records>>
+        do: 'A service that is there twice: `openstack service delete ID` for the one without endpoints'
       - 'A guide expects what is not there: `openstack project create --domain default service`, `openstack role create user`'
     prevent: Scripts use ids, and `--or-show` when they create.
     source: 'python-openstackclient: identity/common.py; python-novaclient: utils.py'

@@ -151,7 +151,8 @@ signatures:
     now:
       - 'On that host: `systemctl status SERVICE`; the last errors in its log'
       - '`date` on both: a service counts as down after service_down_time (60 s)'
-      - 'The host is gone for good: `openstack compute service delete ID`; Cinder: `cinder-manage service remove SERVICE HOST`. Move its instances and volumes away first'
+      - destructive: <<risk.records>>
+        do: 'The host is gone for good: `openstack compute service delete ID`; Cinder: `cinder-manage service remove SERVICE HOST`. Move its instances and volumes away first'
       - 'A cinder-volume without @BACKEND, or under an old name, is a leftover. Before removing it move its volumes: `cinder-manage volume update_host --currenthost OLD --newhost NEW`'
     prevent: Watch both lists.
     source: 'nova.conf: service_down_time; python-openstackclient: compute service list'

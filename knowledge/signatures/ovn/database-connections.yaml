@@ -100,7 +100,8 @@ signatures:
     symptom: stack.sh stops.
     meaning: Older DevStack wants /var/run/ovn to be a link to /var/run/openvswitch. An earlier run or the package left a directory there, so the sockets lie elsewhere.
     now:
-      - '`./unstack.sh`; `ls -ld /var/run/ovn`; remove it, and run `./stack.sh` again'
+      - destructive: <<risk.cluster>>
+        do: '`./unstack.sh`; `ls -ld /var/run/ovn`; remove it, and run `./stack.sh` again'
     prevent: Run DevStack on a fresh machine.
     source: 'devstack: lib/neutron_plugins/ovn_agent, and its output as public notes quote it'
     matches:

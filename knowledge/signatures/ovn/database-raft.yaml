@@ -12,8 +12,10 @@ signatures:
     meaning: More than half of those under Servers must answer. Servers that were replaced or got a new address still count until they are kicked; those in brackets under Connections are not reached. Else ports 6643 and 6644 are closed, or TLS fails.
     now:
       - Count the live ones under Servers; start or reach enough of the others
-      - 'With a leader again: `ovs-appctl -t SOCKET cluster/kick DATABASE ID` for each dead one'
-      - 'If the majority is gone for good, form the cluster anew: stop all, copy the files, `ovsdb-tool cluster-to-standalone NEW.db OLD.db` on the newest, `create-cluster` from that, and join the others. The last changes may be lost'
+      - destructive: <<risk.records>>
+        do: 'With a leader again: `ovs-appctl -t SOCKET cluster/kick DATABASE ID` for each dead one'
+      - destructive: <<risk.writes>>
+        do: 'If the majority is gone for good, form the cluster anew: stop all, copy the files, `ovsdb-tool cluster-to-standalone NEW.db OLD.db` on the newest, `create-cluster` from that, and join the others. The last changes may be lost'
     prevent: Let a server leave (`cluster/leave`) before it is replaced.
     source: 'Open vSwitch: ovsdb/raft.c; ovsdb(7)'
     matches:
@@ -90,7 +92,8 @@ signatures:
     now:
       - '`ovs-appctl -t /run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound` and `ovnsb_db.ctl ... OVN_Southbound` on each'
       - Start the missing members, and open ports 6643 and 6644 between them
-      - 'Only if the majority is lost for good: stop all, copy the database files, `ovsdb-tool cluster-to-standalone NEW.db OLD.db` on the newest, then a new cluster. The last changes may be lost'
+      - destructive: <<risk.writes>>
+        do: 'Only if the majority is lost for good: stop all, copy the database files, `ovsdb-tool cluster-to-standalone NEW.db OLD.db` on the newest, then a new cluster. The last changes may be lost'
     prevent: Three servers with fixed addresses.
     source: 'Open vSwitch: ovsdb/raft.c; ovsdb(7)'
     ends: silence
@@ -115,7 +118,8 @@ signatures:
     now:
       - '`ovs-appctl -t /run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound` and `ovnsb_db.ctl ... OVN_Southbound` on each'
       - Start the missing members, and open ports 6643 and 6644 between them
-      - 'Only if the majority is lost for good: stop all, copy the database files, `ovsdb-tool cluster-to-standalone NEW.db OLD.db` on the newest, then a new cluster. The last changes may be lost'
+      - destructive: <<risk.writes>>
+        do: 'Only if the majority is lost for good: stop all, copy the database files, `ovsdb-tool cluster-to-standalone NEW.db OLD.db` on the newest, then a new cluster. The last changes may be lost'
     prevent: Three servers; all three in ovn_nb_connection and ovn-remote.
     source: 'Open vSwitch: lib/ovsdb-cs.c; ovsdb(7)'
     audit: [OS12]
@@ -174,7 +178,8 @@ signatures:
     meaning: It does not reach the others on port 6643 or 6644, they have no leader, or they still list its address under an old id.
     now:
       - '`ovn-appctl -t /var/run/ovn/ovnsb_db.ctl cluster/status OVN_Southbound` on each member (north: ovnnb_db.ctl, OVN_Northbound)'
-      - 'Remove an old id, never that of a running member: the same command with `cluster/kick OVN_Southbound ID`'
+      - destructive: <<risk.records>>
+        do: 'Remove an old id, never that of a running member: the same command with `cluster/kick OVN_Southbound ID`'
     prevent: Remove a member from the cluster before you wipe it.
     source: 'ovs: lib/ovsdb-cs.c'
     atLeast: 3
@@ -234,7 +239,8 @@ signatures:
     meaning: The database file of this host was deleted and it joined again, or made a cluster of its own, while the old member was never removed.
     now:
       - '`ovs-appctl -t /run/ovn/ovnsb_db.ctl cluster/status OVN_Southbound` on each: the same cluster ID? who is listed twice?'
-      - 'On the leader: `ovs-appctl -t /run/ovn/ovnsb_db.ctl cluster/kick OVN_Southbound OLD-SERVER-ID`'
+      - destructive: <<risk.records>>
+        do: 'On the leader: `ovs-appctl -t /run/ovn/ovnsb_db.ctl cluster/kick OVN_Southbound OLD-SERVER-ID`'
       - 'Another cluster ID: see which side has the data (`ovn-sbctl --no-leader-only show`). Only on the other one: stop the server, move its file aside, `ovsdb-tool join-cluster`, start'
     prevent: '`cluster/leave` before a host is installed anew.'
     source: 'Open vSwitch: ovsdb/raft.c; ovsdb(7)'

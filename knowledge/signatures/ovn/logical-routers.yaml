@@ -105,7 +105,8 @@ signatures:
     symptom: The new rule is not made.
     meaning: One outer address has one rule for dnat, and one inner subnet one for snat.
     now:
-      - '`ovn-nbctl lr-nat-list ROUTER`; `ovn-nbctl lr-nat-del ROUTER TYPE ADDRESS` if the old one is to go; for snat ADDRESS is the inner one, else the outer. Without ADDRESS it deletes all rules of that type. Change routers of Neutron through Neutron'
+      - destructive: <<risk.records>>
+        do: '`ovn-nbctl lr-nat-list ROUTER`; `ovn-nbctl lr-nat-del ROUTER TYPE ADDRESS` if the old one is to go; for snat ADDRESS is the inner one, else the outer. Without ADDRESS it deletes all rules of that type. Change routers of Neutron through Neutron'
     prevent: Use --may-exist in scripts.
     source: 'OVN: utilities/ovn-nbctl.c'
     instead: [system.left-over]

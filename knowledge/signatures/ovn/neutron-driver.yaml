@@ -166,7 +166,8 @@ signatures:
     meaning: 'The two databases went apart: one was restored or made anew, or a request ended halfway.'
     now:
       - '`neutron-ovn-db-sync-util --config-file /etc/neutron/neutron.conf --config-file /etc/neutron/plugins/ml2/ml2_conf.ini --ovn-neutron_sync_mode log`: what differs'
-      - Copy the northbound database (`ovsdb-client backup unix:/run/ovn/ovnnb_db.sock > COPY`), then the same with `repair`. It deletes from OVN what Neutron does not know; nobody may change networks meanwhile
+      - destructive: <<risk.records>>
+        do: Copy the northbound database (`ovsdb-client backup unix:/run/ovn/ovnnb_db.sock > COPY`), then the same with `repair`. It deletes from OVN what Neutron does not know; nobody may change networks meanwhile
     prevent: Back up and restore both databases together.
     source: 'neutron: neutron/cmd/ovn/neutron_ovn_db_sync_util.py; ovsdbapp: ovsdbapp/backend/ovs_idl/idlutils.py'
     matches:
@@ -189,7 +190,8 @@ signatures:
     meaning: The northbound database was lost, restored or not reachable while Neutron changed things.
     now:
       - '`neutron-ovn-db-sync-util --config-file /etc/neutron/neutron.conf --config-file /etc/neutron/plugins/ml2/ml2_conf.ini --ovn-neutron_sync_mode log`: the differences'
-      - 'Back the northbound database up, stop changes through the API, and run it with `repair`: that deletes from OVN what this Neutron does not know'
+      - destructive: <<risk.records>>
+        do: 'Back the northbound database up, stop changes through the API, and run it with `repair`: that deletes from OVN what this Neutron does not know'
     prevent: Back both databases up together.
     source: 'neutron: ovn_db_sync.py and maintenance.py in neutron/plugins/ml2/drivers/ovn/mech_driver/ovsdb; neutron/agent/ovn/metadata/server_socket.py'
     matches:
@@ -212,7 +214,8 @@ signatures:
     meaning: It needs both files of the server, with ovn among the mechanism drivers and addresses at which the databases answer, and the mode log or repair.
     now:
       - '`neutron-ovn-db-sync-util --config-file /etc/neutron/neutron.conf --config-file /etc/neutron/plugins/ml2/ml2_conf.ini --ovn-neutron_sync_mode log`'
-      - Read what it finds before `repair`, which deletes from OVN what Neutron does not know
+      - destructive: <<risk.records>>
+        do: Read what it finds before `repair`, which deletes from OVN what Neutron does not know
     prevent: Run it on a host of neutron-server.
     source: 'Neutron: cmd/ovn/neutron_ovn_db_sync_util.py'
     matches:
@@ -250,7 +253,8 @@ signatures:
     meaning: The port with the owner network:distributed was deleted or has no address, as in a subnet without DHCP.
     now:
       - '`openstack port list --network NETWORK --device-owner network:distributed`; turn DHCP on for the subnet'
-      - '`neutron-ovn-db-sync-util` with `--ovn-neutron_sync_mode repair` makes it anew. It deletes from OVN what Neutron does not know: read the output of the mode log first'
+      - destructive: <<risk.records>>
+        do: '`neutron-ovn-db-sync-util` with `--ovn-neutron_sync_mode repair` makes it anew. It deletes from OVN what Neutron does not know: read the output of the mode log first'
     prevent: Do not delete ports that Neutron made.
     source: 'Neutron: agent/ovn/metadata/agent.py'
     matches:

@@ -12,7 +12,8 @@ signatures:
     meaning: An interface of an earlier start or migration is left on br-int with the same iface-id.
     now:
       - '`ovs-vsctl --columns=name,ofport find Interface external_ids:iface-id=PORT`'
-      - 'Remove the one that no instance uses: `ovs-vsctl del-port NAME`'
+      - destructive: <<risk.traffic>>
+        do: 'Remove the one that no instance uses: `ovs-vsctl del-port NAME`'
     prevent: Remove ports with their instances.
     source: 'OVN: controller/binding.c'
     matches:
@@ -32,7 +33,8 @@ signatures:
     now:
       - '`ovs-vsctl --columns=name find interface external_ids:iface-id=PORT` on both'
       - '`openstack server show ID` names the host where the instance belongs'
-      - 'On the other host: `virsh destroy NAME` powers the copy off; `ovs-vsctl --if-exists del-port TAP`. Delete no disks: they may be shared'
+      - destructive: <<risk.memory>>
+        do: 'On the other host: `virsh destroy NAME` powers the copy off; `ovs-vsctl --if-exists del-port TAP`. Delete no disks: they may be shared'
     prevent: Fence a host before its instances are evacuated.
     source: 'OVN: controller/binding.c'
     audit: [IH01]

@@ -55,7 +55,8 @@ signatures:
     meaning: 'Options stand before their command: `--may-exist` before add-…, `--if-exists` before del-…. Behind it they count as arguments. `add-br` takes a name alone, or name, parent and VLAN; a further command needs `--` in front.'
     now:
       - '`ovs-vsctl --may-exist add-br BRIDGE -- set Bridge BRIDGE datapath_type=netdev`'
-      - '`ovs-vsctl --if-exists del-br BRIDGE`'
+      - destructive: <<risk.traffic>>
+        do: '`ovs-vsctl --if-exists del-br BRIDGE`'
     prevent: Put `--` between commands.
     source: 'Open vSwitch: lib/db-ctl-base.c, utilities/ovs-vsctl.c; seen with Open vSwitch 3.5'
     matches:
@@ -97,7 +98,8 @@ signatures:
     symptom: The command changes nothing.
     meaning: It is on another bridge, or is the port that has the name of the bridge and goes only with it.
     now:
-      - '`ovs-vsctl port-to-br PORT`; to move it: `ovs-vsctl del-port PORT -- add-port BRIDGE PORT`. It loses its tag, type and options'
+      - destructive: <<risk.traffic>>
+        do: '`ovs-vsctl port-to-br PORT`; to move it: `ovs-vsctl del-port PORT -- add-port BRIDGE PORT`. It loses its tag, type and options'
       - 'With Neutron, two mappings or two tools claim one card: keep one'
     prevent: Let one tool manage each bridge.
     source: ovs-vsctl 3.5, run

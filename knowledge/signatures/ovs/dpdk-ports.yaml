@@ -52,7 +52,8 @@ signatures:
     symptom: The card carries nothing for DPDK.
     meaning: Mostly the card is not bound to `vfio-pci`, the IOMMU is off (a virtual machine needs a virtual one), or the address in `dpdk-devargs` is wrong. Else its driver lacks a library or firmware, or a container or user has no access to /dev/vfio. Mellanox cards keep their own driver and need rdma-core.
     now:
-      - '`dpdk-devbind.py --status`; `driverctl set-override ADDRESS vfio-pci`. The host loses this card: never take the one that you are logged in over'
+      - destructive: <<risk.traffic>>
+        do: '`dpdk-devbind.py --status`; `driverctl set-override ADDRESS vfio-pci`. The host loses this card: never take the one that you are logged in over'
       - '`ls /sys/kernel/iommu_groups`: if empty, boot with `intel_iommu=on iommu=pt`'
     prevent: Bind with driverctl, which lasts over a reboot.
     source: 'ovs: lib/netdev-dpdk.c'

@@ -32,7 +32,8 @@ signatures:
     meaning: neutron-openvswitch-agent is the controller of the bridge, and it is stopped or ends at its start. After a move to OVN the controller is a leftover.
     now:
       - '`systemctl status neutron-openvswitch-agent`, and its log'
-      - 'With OVN only: `ovs-vsctl del-controller BRIDGE` deletes all flows of the bridge and so stops its traffic. For br-int restart ovn-controller at once; for a provider bridge run `ovs-vsctl del-fail-mode BRIDGE`'
+      - destructive: <<risk.traffic>>
+        do: 'With OVN only: `ovs-vsctl del-controller BRIDGE` deletes all flows of the bridge and so stops its traffic. For br-int restart ovn-controller at once; for a provider bridge run `ovs-vsctl del-fail-mode BRIDGE`'
     prevent: Watch the state of the agents.
     source: 'Open vSwitch: lib/rconn.c; Neutron: of_listen_port'
     atLeast: 10
@@ -52,7 +53,8 @@ signatures:
     meaning: The controller does not run or lacks its OpenFlow plugin, listens on the other port (6653, formerly 6633), or a firewall is between. Or the way to it leads through this bridge.
     now:
       - '`ovs-vsctl get-controller BRIDGE`; on the controller `ss -ltn`'
-      - 'No controller is wanted: `ovs-vsctl del-controller BRIDGE`, `ovs-vsctl del-fail-mode BRIDGE`. This deletes its flows and makes it a plain switch'
+      - destructive: <<risk.traffic>>
+        do: 'No controller is wanted: `ovs-vsctl del-controller BRIDGE`, `ovs-vsctl del-fail-mode BRIDGE`. This deletes its flows and makes it a plain switch'
     prevent: Reach the controller over another interface.
     source: run with Open vSwitch 3.5; ofproto/fail-open.c
     matches:

@@ -122,7 +122,8 @@ signatures:
     meaning: '`del-flows` and `dump-flows` take the match alone, not a whole line of a dump. `priority` needs `del-flows --strict`, a cookie needs a mask, and actions are left out.'
     now:
       - '`ovs-ofctl --strict del-flows BRIDGE "priority=5,in_port=1"`'
-      - '`ovs-ofctl del-flows BRIDGE cookie=0x5/-1`. Without any match it deletes all flows'
+      - destructive: <<risk.traffic>>
+        do: '`ovs-ofctl del-flows BRIDGE cookie=0x5/-1`. Without any match it deletes all flows'
     prevent: Give your own flows a cookie.
     source: 'Open vSwitch: lib/ofp-flow.c; seen with Open vSwitch 3.5'
     matches:

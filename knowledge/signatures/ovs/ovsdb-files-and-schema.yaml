@@ -82,9 +82,11 @@ signatures:
     meaning: Mostly the host lost its power, or its disk was full, while the file was written. In a cluster it also comes of members that were all restarted at once, or of a bug. An empty file, a schema in place of the database, or a file of a newer release gives it too.
     now:
       - Copy the damaged file first, on each member
-      - 'A majority still serves (`cluster/status`): on one of them `ovs-appctl -t /run/ovn/ovnnb_db.ctl cluster/kick OVN_Northbound ID` (southbound: ovnsb_db.ctl, OVN_Southbound)'
+      - destructive: <<risk.records>>
+        do: 'A majority still serves (`cluster/status`): on one of them `ovs-appctl -t /run/ovn/ovnnb_db.ctl cluster/kick OVN_Northbound ID` (southbound: ovnsb_db.ctl, OVN_Southbound)'
       - Then move the damaged file away and start this member with the address of another one to join; without that it makes an empty cluster of its own
-      - 'No majority: stop all, `ovsdb-tool cluster-to-standalone new.db old.db` on the newest copy, and make a new cluster from it; the last changes may be lost. `neutron-ovn-db-sync-util` in mode `repair` fills them in'
+      - destructive: <<risk.writes>>
+        do: 'No majority: stop all, `ovsdb-tool cluster-to-standalone new.db old.db` on the newest copy, and make a new cluster from it; the last changes may be lost. `neutron-ovn-db-sync-util` in mode `repair` fills them in'
       - 'conf.db of Open vSwitch: move it away and restart; bridges, ports and `external_ids` must then be made again'
     prevent: Members restarted one at a time; a backup of the northbound database.
     source: 'Open vSwitch: ovsdb/raft.c, ovsdb/log.c; ovsdb(7): Clustered databases'
@@ -204,7 +206,8 @@ signatures:
     symptom: Nothing is deleted.
     meaning: 'A port still has this QoS, or a QoS this queue. With OVN: a chassis or group that a port still names.'
     now:
-      - 'Clear the reference first: `ovs-vsctl clear port PORT qos`, then `destroy qos UUID`, then `destroy queue UUID`'
+      - destructive: <<risk.records>>
+        do: 'Clear the reference first: `ovs-vsctl clear port PORT qos`, then `destroy qos UUID`, then `destroy queue UUID`'
     prevent: Clear and destroy in one command.
     source: ovs-vsctl 3.5, run
     matches:

@@ -196,7 +196,8 @@ signatures:
     meaning: The card is in a bridge or bond of Linux, or has a macvlan or macvtap on it.
     now:
       - '`ip -d link show CARD` names its master; add the bond instead of its member'
-      - Else, from the console, `ip link set CARD nomaster` (that bridge loses its link, and the host may too), and mend the network files
+      - destructive: <<risk.traffic>>
+        do: Else, from the console, `ip link set CARD nomaster` (that bridge loses its link, and the host may too), and mend the network files
     prevent: One owner for each card.
     source: 'Open vSwitch: vswitchd/bridge.c, lib/dpif.c'
     audit: [NW14]

@@ -105,7 +105,8 @@ signatures:
     now:
       - '`pcs status --full`: bring that member back, then `pcs resource cleanup RESOURCE`'
       - 'If it is gone for good: make sure that it is off, run `pcs resource unmanage RESOURCE`, and copy /var/lib/mysql'
-      - Then bootstrap by hand, only on the member with the highest position (`sudo -u mysql mysqld --wsrep-recover`), and `pcs resource manage RESOURCE`. What only the lost one had is lost
+      - destructive: <<risk.bootstrap>>
+        do: Then bootstrap by hand, only on the member with the highest position (`sudo -u mysql mysqld --wsrep-recover`), and `pcs resource manage RESOURCE`. What only the lost one had is lost
     prevent: After a power cut start all controllers.
     source: 'resource-agents: heartbeat/galera.in'
     atLeast: 10

@@ -37,7 +37,8 @@ signatures:
     symptom: The database does not start or is not promoted on this host.
     meaning: This host was the primary and did not stop in order, or another one was promoted meanwhile. Its data may have transactions that the new primary lacks.
     now:
-      - Copy its data directory aside, then take the data anew from the primary (`pg_basebackup` or `pg_rewind`)
+      - destructive: <<risk.member>>
+        do: Copy its data directory aside, then take the data anew from the primary (`pg_basebackup` or `pg_rewind`)
       - Only then remove the PGSQL.lock that the message names. If no other host was primary since, removing it is enough
       - 'Mended: `pcs resource cleanup RESOURCE`'
     prevent: Stop the standbys before the primary.
@@ -58,7 +59,8 @@ signatures:
     meaning: 'The agent promotes only a host whose data status is LATEST or STREAMING|SYNC. DISCONNECT: it did not replicate, for pg_hba.conf, `master_ip`, or names in `node_list` that are not those of the nodes. Newer: it has what the new primary lacks.'
     now:
       - '`crm_mon -1A`: the attribute RESOURCE-data-status; bring the host with LATEST back'
-      - 'If that is gone for good: `crm_attribute -l forever -N NODE -n RESOURCE-data-status -v LATEST`. What this node has not received is lost'
+      - destructive: <<risk.writes>>
+        do: 'If that is gone for good: `crm_attribute -l forever -N NODE -n RESOURCE-data-status -v LATEST`. What this node has not received is lost'
     prevent: Watch pg_stat_replication.
     source: 'resource-agents: heartbeat/pgsql'
     matches:
@@ -191,7 +193,8 @@ signatures:
     meaning: 'The other standby has more of the log. The agent gives it the promotion score 1000, this host 1, and fails on purpose so that Pacemaker chooses again. Only a primary renews the scores: if the other host goes away now, they stay as they are.'
     now:
       - '`crm_mon -1A`: the other host is promoted: `pcs resource cleanup RESOURCE`, and all is well'
-      - 'None is: bring that host back. Only if it is lost for good and fenced, raise the score here: `crm_attribute -N HOST -n master-RESOURCE -v 1001 -l forever`, and clean up. What only the other had is lost'
+      - destructive: <<risk.writes>>
+        do: 'None is: bring that host back. Only if it is lost for good and fenced, raise the score here: `crm_attribute -N HOST -n master-RESOURCE -v 1001 -l forever`, and clean up. What only the other had is lost'
     prevent: Synchronous replication, where no write may be lost.
     source: 'PAF: script/pgsqlms, pgsql_promote'
     matches:

@@ -161,7 +161,8 @@ signatures:
     meaning: 'Its validate-with is too old or too new, or it has what was removed: Pacemaker 3 has no <master> and no upstart resources.'
     now:
       - '`cibadmin --query | head -1; crm_verify -L -V`'
-      - 'Before the upgrade of the packages: `cibadmin --query > cib-copy.xml`, then `cibadmin --upgrade --force`; older members cannot read it afterwards'
+      - destructive: <<risk.guard>>
+        do: 'Before the upgrade of the packages: `cibadmin --query > cib-copy.xml`, then `cibadmin --upgrade --force`; older members cannot read it afterwards'
     prevent: Upgrade the CIB before each new major release.
     source: 'Pacemaker: lib/common/schemas.c; `crm_verify` of 3.0.0'
     matches:
@@ -246,7 +247,8 @@ signatures:
     meaning: It would erase the configuration or remove a node.
     now:
       - 'Save the configuration first: `cibadmin --query > COPY`. Erasing stops all resources; a node must be stopped before it is removed'
-      - Then add `--force`
+      - destructive: <<risk.guard>>
+        do: Then add `--force`
     prevent: '`pcs config` before a change.'
     source: 'Pacemaker 3.0: `cibadmin --erase`'
     matches:

@@ -173,7 +173,8 @@ signatures:
     symptom: The command changes nothing.
     meaning: An earlier attempt is still there. On Debian and Ubuntu the package itself starts a cluster of one node.
     now:
-      - '`crm resource stop RESOURCE; crm configure delete RESOURCE`, or `crm configure edit RESOURCE`'
+      - destructive: <<risk.records>>
+        do: '`crm resource stop RESOURCE; crm configure delete RESOURCE`, or `crm configure edit RESOURCE`'
       - 'Before `crm cluster init` or `join`: `crm cluster stop` on this host'
     prevent: Look at `crm configure show` first.
     source: 'crmsh: crmsh/cibconfig.py, crmsh/log.py, crmsh/bootstrap.py'
@@ -321,7 +322,8 @@ signatures:
     symptom: The members keep different versions of the file.
     meaning: It was edited or copied by hand on more than one host since the last run.
     now:
-      - 'Compare them. On the host with the right one, which overwrites the others: `csync2 -f FILE; csync2 -xv`'
+      - destructive: <<risk.records>>
+        do: 'Compare them. On the host with the right one, which overwrites the others: `csync2 -f FILE; csync2 -xv`'
     prevent: Edit on one host and run `csync2 -xv` at once.
     source: 'SUSE/doc-sleha: xml/geo_sync_i.xml'
     matches:

@@ -73,7 +73,8 @@ signatures:
     meaning: DLM goes on only when a lost member is known to be off. Fencing is switched off or failed, or dlm_stonith is not installed. stonith-enabled=false does not count for DLM.
     now:
       - '`dlm_tool ls` and `pcs stonith status`: which member is lost, and is there a device for it?'
-      - '`pcs stonith fence HOST` resets that host at once. Never confirm a fencing by hand while the host may run: two writers destroy the file system'
+      - destructive: <<risk.memory>>
+        do: '`pcs stonith fence HOST` resets that host at once. Never confirm a fencing by hand while the host may run: two writers destroy the file system'
     prevent: Working fencing, and no-quorum-policy=freeze.
     source: 'Pacemaker: ocf:pacemaker:controld; https://github.com/quantum/esos/issues/124'
     audit: [PC01, PC51]
@@ -161,7 +162,8 @@ signatures:
     meaning: Its lock table is CLUSTER:NAME, with `cluster_name` of corosync.conf. It needs `lock_dlm`, and one journal for each member.
     now:
       - '`tunegfs2 -l DEVICE` shows it; only while it is mounted nowhere: `tunegfs2 -o locktable=CLUSTER:NAME DEVICE`'
-      - 'A new one, which erases the device: `mkfs.gfs2 -p lock_dlm -t CLUSTER:NAME -j MEMBERS DEVICE`'
+      - destructive: <<risk.disk>>
+        do: 'A new one, which erases the device: `mkfs.gfs2 -p lock_dlm -t CLUSTER:NAME -j MEMBERS DEVICE`'
     prevent: Change the lock table when the cluster is renamed.
     source: 'gfs2-utils: gfs2/mkfs/main_mkfs.c, tunegfs2(8); pcs: common/reports/messages.py'
     matches:

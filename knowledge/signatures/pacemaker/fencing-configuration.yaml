@@ -19,7 +19,8 @@ signatures:
     symptom: No resource is started, and none is recovered after a failure.
     meaning: stonith-enabled is true and no device is defined.
     now:
-      - '`pcs stonith create ...` for every host; only on a test cluster without shared data: `pcs property set stonith-enabled=false`'
+      - destructive: <<risk.split-brain>>
+        do: '`pcs stonith create ...` for every host; only on a test cluster without shared data: `pcs property set stonith-enabled=false`'
     prevent: Fencing is part of the first set-up.
     source: 'Pacemaker: lib/pengine/unpack.c'
     audit: [PC02]
@@ -102,7 +103,8 @@ signatures:
     symptom: The command changes nothing.
     meaning: Without a device no failure is recovered.
     now:
-      - Make the new device first; on a test cluster add `--force`
+      - destructive: <<risk.split-brain>>
+        do: Make the new device first; on a test cluster add `--force`
     prevent: Change devices with `pcs stonith update`.
     source: 'pcs: pcs/common/reports/messages.py'
     matches:
@@ -123,7 +125,8 @@ signatures:
     now:
       - '`stonith_admin -l HOST; pcs stonith config; pcs stonith status`'
       - 'Other names at the device: `pcs stonith update DEVICE pcmk_host_map="NODE1:PLUG1;NODE2:PLUG2"`'
-      - 'Is the host certainly off? Only then: `stonith_admin --confirm HOST`'
+      - destructive: <<risk.split-brain>>
+        do: 'Is the host certainly off? Only then: `stonith_admin --confirm HOST`'
     prevent: A device for every host, with names as `crm_node -l` has them; test each.
     source: 'Pacemaker: daemons/fenced/fenced_remote.c'
     audit: [IH13]

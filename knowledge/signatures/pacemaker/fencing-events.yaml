@@ -13,7 +13,8 @@ signatures:
     now:
       - '`pcs stonith history show; pcs stonith status`'
       - 'If it runs: `corosync-cfgtool -s` on both sides must show no 127.x address; open UDP 5404-5412; with Corosync 2 use `transport: udpu`'
-      - 'Only when it is surely off: `pcs stonith confirm HOST`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when it is surely off: `pcs stonith confirm HOST`'
     prevent: Fence devices that were tried.
     source: 'Pacemaker: pengine/allocate.c, lib/pengine/unpack.c'
     vague: true
@@ -34,8 +35,10 @@ signatures:
     now:
       - Is it running? `systemctl status corosync pacemaker` there; `pcs cluster start` on it
       - 'It runs and is not seen: `corosync-cfgtool -s` on both, UDP 5405 between them'
-      - 'A new cluster without fence devices stays so: make them; for a test only, `pcs property set stonith-enabled=false`'
-      - 'Only when it is certainly off, else both sides write: `pcs stonith confirm HOST`'
+      - destructive: <<risk.split-brain>>
+        do: 'A new cluster without fence devices stays so: make them; for a test only, `pcs property set stonith-enabled=false`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when it is certainly off, else both sides write: `pcs stonith confirm HOST`'
     prevent: 'Fencing that works: test each device.'
     source: 'Pacemaker: crm_mon(8), lib/pengine/bundle.c and resource output; Pacemaker Administration: Monitoring'
     audit: [PC01, PC02]
@@ -57,7 +60,8 @@ signatures:
     meaning: It ran there when the node was lost. It starts elsewhere only after that node is fenced; beside a fencing that succeeds the line is ordinary.
     now:
       - '`pcs stonith history show`; mend the fence device'
-      - 'Only when the node is surely off: `pcs stonith confirm HOST`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when the node is surely off: `pcs stonith confirm HOST`'
     prevent: Fence devices that were tried.
     source: 'Pacemaker: lib/pengine/utils.c, pe_actions.c'
     vague: true
@@ -81,7 +85,8 @@ signatures:
     meaning: 'This side has no quorum (two members without `two_node: 1`), or there is no fence device, or stonith-enabled is false.'
     now:
       - '`corosync-quorumtool -s`; `pcs stonith status`'
-      - 'Is the host certainly off? Only then: `pcs stonith confirm HOST`'
+      - destructive: <<risk.split-brain>>
+        do: 'Is the host certainly off? Only then: `pcs stonith confirm HOST`'
     prevent: 'A fence device for every member; `two_node: 1` or a quorum device for two.'
     source: 'Pacemaker: lib/pacemaker/pcmk_sched_allocate.c; pengine/allocate.c in 1.1'
     audit: [PC01, PC05]
@@ -124,7 +129,8 @@ signatures:
     meaning: The device does not answer, waits for its delay, or the node that asked for it is gone.
     now:
       - '`pcs stonith history show; pcs stonith status`'
-      - 'Only when the node is surely off: `pcs stonith confirm NODE`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when the node is surely off: `pcs stonith confirm NODE`'
     prevent: Fence each host once before it goes into service.
     source: 'Pacemaker: lib/fencing/st_output.c'
     matches:
@@ -208,7 +214,8 @@ signatures:
       - '`stonith_admin --list-targets DEVICE; fence_AGENT --ip=BMC --username=USER --password-script=SCRIPT --action=status`'
       - 'IPMI: switch on IPMI over LAN in the BMC and open UDP 623; a slow device needs a longer `pcmk_reboot_timeout`'
       - 'fence_xvm: fence_virtd must run on the hypervisor, with the same fence_xvm.key and port 1229 open; `fence_xvm -o list` tests it'
-      - 'Is the host certainly off? Only then: `stonith_admin --confirm HOST`'
+      - destructive: <<risk.split-brain>>
+        do: 'Is the host certainly off? Only then: `stonith_admin --confirm HOST`'
     prevent: Test fencing of every host; BMC on another circuit or SBD as second level.
     source: 'Pacemaker: daemons/controld/controld_fencing.c; https://github.com/ClusterLabs/fence-agents/issues/584'
     audit: [IH13]
@@ -238,7 +245,8 @@ signatures:
     meaning: Each attempt failed; the lines before say why. It tries again only after a change of the cluster or of a fence device.
     now:
       - Mend the device, then `pcs stonith cleanup DEVICE`
-      - 'Only when the host is surely off: `pcs stonith confirm HOST`'
+      - destructive: <<risk.split-brain>>
+        do: 'Only when the host is surely off: `pcs stonith confirm HOST`'
     prevent: Fence each node once as a trial, in a time of maintenance.
     vague: true
     source: 'Pacemaker 1.1: crmd/te_actions.c'

@@ -15,7 +15,8 @@ signatures:
       - Is it running? `systemctl status corosync pacemaker` there; `pcs cluster start` on it
       - 'It runs and is not seen: `corosync-cfgtool -s` on both, UDP 5405 between them'
       - 'Corosync sees it and Pacemaker does not: `name` in the nodelist must be the one in `crm_node -l`; look for a renamed host or a doubled nodeid'
-      - 'It is no host of this cluster: `crm_node --force --remove NAME`'
+      - destructive: <<risk.records>>
+        do: 'It is no host of this cluster: `crm_node --force --remove NAME`'
     prevent: Start the cluster on a host after it was fenced and looked at.
     source: 'Pacemaker: crm_mon(8), lib/pengine/bundle.c and resource output; Pacemaker Administration: Monitoring'
     matches:
@@ -71,7 +72,8 @@ signatures:
     meaning: 'A host was cloned or renamed, or the nodeid in corosync.conf changed while the cluster remembers the old one. A member numbered 0: nodeid begins at 1.'
     now:
       - '`crm_node -l; grep -e nodeid -e name /etc/corosync/corosync.conf` on all'
-      - 'A member that is gone: `crm_node --force --remove NAME`'
+      - destructive: <<risk.records>>
+        do: 'A member that is gone: `crm_node --force --remove NAME`'
     prevent: nodeid and name in corosync.conf for every node; remove a host before its name is used again.
     source: 'Pacemaker: lib/cluster/membership.c'
     matches:
@@ -94,7 +96,8 @@ signatures:
     meaning: 'Its nodeid changed: the host was installed anew, or got another address while Corosync made the id from it.'
     now:
       - '`cibadmin --query --scope nodes; corosync-cmapctl | grep nodeid`'
-      - 'Delete the entry with the old id: `cibadmin --delete --xml-text ''<node id="OLD_ID"/>''`'
+      - destructive: <<risk.records>>
+        do: 'Delete the entry with the old id: `cibadmin --delete --xml-text ''<node id="OLD_ID"/>''`'
     prevent: A fixed `nodeid` for each node in corosync.conf.
     source: 'Pacemaker: lib/pengine/unpack.c, lib/cluster/membership.c'
     audit: [PC42]
@@ -115,7 +118,8 @@ signatures:
     now:
       - '`uname -n; crm_node -l; grep name: /etc/corosync/corosync.conf` on all members'
       - Use one name everywhere, also in `pcmk_host_list`. Stop the cluster on a host before you rename it, or it may be fenced
-      - 'Remove an old name that no running member has: `crm_node --force --remove NAME`'
+      - destructive: <<risk.records>>
+        do: 'Remove an old name that no running member has: `crm_node --force --remove NAME`'
     prevent: Host names in small letters, and `name` in the nodelist.
     source: 'Pacemaker 1.1.12: lib/cluster/legacy.c, membership.c, crmd/messages.c'
     matches:
@@ -135,7 +139,8 @@ signatures:
     meaning: The nodelist has addresses in ring0_addr and no `name`, so Pacemaker takes `uname -n`; or a host was renamed.
     now:
       - Write `name:` for each node in corosync.conf, as `crm_node -n` prints it; `pcs cluster sync`; restart the members one by one
-      - 'Remove a name that is left over: `crm_node --force --remove NAME`'
+      - destructive: <<risk.records>>
+        do: 'Remove a name that is left over: `crm_node --force --remove NAME`'
     prevent: A `name` for every node.
     source: 'pcs 0.9: pcs/status.py'
     matches:

@@ -112,7 +112,8 @@ signatures:
     meaning: An earlier attempt left its files. On Debian and Ubuntu the package itself brings a corosync.conf and starts Corosync. A host that was installed anew must first be taken out with `pcs cluster node remove`.
     now:
       - 'On that host: `pcs status; cat /etc/corosync/corosync.conf`'
-      - 'Only if that cluster is not needed: `pcs cluster destroy` there. It stops the cluster on the host and deletes its configuration and resources for good'
+      - destructive: <<risk.records>>
+        do: 'Only if that cluster is not needed: `pcs cluster destroy` there. It stops the cluster on the host and deletes its configuration and resources for good'
     prevent: Remove the sample cluster right after the packages are installed.
     source: 'pcs: pcs/common/reports/messages.py; pcs/utils.py in 0.9'
     matches:

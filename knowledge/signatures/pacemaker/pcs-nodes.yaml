@@ -145,7 +145,8 @@ signatures:
     meaning: '`pcs cluster node clear` is only for names that Corosync no longer has. The last node goes with the cluster itself, and a tie breaker must be changed first.'
     now:
       - 'On another member: `pcs cluster node remove NODE`, with `--skip-offline` if it is dead; see first that the rest keeps quorum'
-      - 'A removed host that comes back must not start its cluster: `pcs cluster destroy` there erases its cluster configuration. Never add `--all`, which erases that of all members'
+      - destructive: <<risk.records>>
+        do: 'A removed host that comes back must not start its cluster: `pcs cluster destroy` there erases its cluster configuration. Never add `--all`, which erases that of all members'
     prevent: '`pcs config` before a change.'
     source: 'pcs: common/reports/messages.py; crmsh: bootstrap.py'
     matches:

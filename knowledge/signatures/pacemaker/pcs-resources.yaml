@@ -130,7 +130,8 @@ signatures:
     symptom: The command changes nothing.
     meaning: pcs asked the agent on this host; its answer follows. It may miss a program, an interface, or a file on storage that is not mounted here.
     now:
-      - Correct what it names. Add `--force` only if an earlier resource, such as a mount, will provide what is missing
+      - destructive: <<risk.guard>>
+        do: Correct what it names. Add `--force` only if an earlier resource, such as a mount, will provide what is missing
     prevent: Install the service on all members first.
     source: 'pcs: common/reports/messages.py'
     vague: true

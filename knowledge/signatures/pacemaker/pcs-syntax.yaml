@@ -81,7 +81,8 @@ signatures:
     symptom: The command changes nothing.
     meaning: Behind "use" the message says what is taken. Capitals count; times are a number with s, min or h, and have no days.
     now:
-      - Repeat the command with such a value. `--force` stores the wrong one, and Pacemaker then takes its default
+      - destructive: <<risk.guard>>
+        do: Repeat the command with such a value. `--force` stores the wrong one, and Pacemaker then takes its default
     prevent: '`pcs property describe NAME` and `pcs resource describe AGENT` have the values.'
     source: 'pcs: common/reports/messages.py (InvalidOptionValue); seen with pcs 0.12.0'
     matches:

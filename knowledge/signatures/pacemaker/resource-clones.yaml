@@ -37,7 +37,8 @@ signatures:
     now:
       - '`crm_mon -1A; crm_simulate -sL; pcs constraint --full`'
       - 'A ban is left: `pcs resource clear RESOURCE`. Remove drbd-fence-by-handler only when both disks are UpToDate'
-      - 'Only for a new resource, on the one host whose data shall count: `drbdadm primary --force RESOURCE`. It overwrites the disk of the peer'
+      - destructive: <<risk.peer-replica>>
+        do: 'Only for a new resource, on the one host whose data shall count: `drbdadm primary --force RESOURCE`. It overwrites the disk of the peer'
       - 'Mended: `pcs resource cleanup RESOURCE`'
     prevent: Promote by hand once before Pacemaker gets the resource.
     source: 'Pacemaker Explained: promotable clones, promotion scores'

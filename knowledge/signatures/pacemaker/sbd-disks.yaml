@@ -73,7 +73,8 @@ signatures:
     meaning: The disk was never initialised, is not there yet (iSCSI, multipath), or SBD_DEVICE has a name such as /dev/sdb that changed at boot.
     now:
       - '`sbd -d DISK dump` on each member; `grep SBD_DEVICE /etc/sysconfig/sbd /etc/default/sbd`'
-      - 'A new and empty disk only: `sbd -d DISK create` overwrites its beginning'
+      - destructive: <<risk.disk>>
+        do: 'A new and empty disk only: `sbd -d DISK create` overwrites its beginning'
     prevent: Name the disk by /dev/disk/by-id.
     source: 'sbd: src/sbd-md.c, src/sbd-inquisitor.c'
     matches:
@@ -100,7 +101,8 @@ signatures:
     meaning: The disk was never initialised, was overwritten, or is another one after a boot. Or `sbd create` was run while members used it, or with other timeouts for each disk.
     now:
       - '`sbd -d DISK dump` for all disks on all members'
-      - 'To make them anew, stop the cluster everywhere and be sure of the disks, whose beginning is overwritten: `sbd -d DISK1 -d DISK2 -d DISK3 create`'
+      - destructive: <<risk.disk>>
+        do: 'To make them anew, stop the cluster everywhere and be sure of the disks, whose beginning is overwritten: `sbd -d DISK1 -d DISK2 -d DISK3 create`'
     prevent: Disks for SBD alone, named by /dev/disk/by-id.
     source: 'sbd: src/sbd-md.c; fence-agents: agents/sbd'
     matches:

@@ -129,7 +129,8 @@ signatures:
     symptom: Resources do not run, or not where and how it was meant.
     meaning: A group or clone is empty after its last member was deleted, a template is gone, or the line before names another fault. A clone holds one resource or one group.
     now:
-      - '`crm_verify -LV`; `pcs resource config ID`; remove the empty one with `pcs resource delete ID`'
+      - destructive: <<risk.records>>
+        do: '`crm_verify -LV`; `pcs resource config ID`; remove the empty one with `pcs resource delete ID`'
     prevent: '`crm_verify -LV` after each change.'
     source: 'Pacemaker 3.0: `crm_verify`; lib/pengine/clone.c, group.c, complex.c'
     matches:

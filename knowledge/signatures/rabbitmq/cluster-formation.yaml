@@ -56,7 +56,8 @@ signatures:
     meaning: 'The node has another name than the list has for it: short against long, capitals, or another host name. Or an entry lacks `rabbit@`.'
     now:
       - Compare `rabbitmqctl eval 'node().'` with `cluster_formation.classic_config.nodes.N`, letter for letter
-      - The list is read only by a node without data. One that has started alone must join with `rabbitmqctl join_cluster`, which deletes what it holds
+      - destructive: <<risk.member>>
+        do: The list is read only by a node without data. One that has started alone must join with `rabbitmqctl join_cluster`, which deletes what it holds
     prevent: Keep names, cookie and list of members the same on all hosts.
     source: 'RabbitMQ 4.0, run; 4.1: rabbit_peer_discovery_classic_config.erl'
     audit: [MQ22]
@@ -100,7 +101,8 @@ signatures:
     meaning: 'No peer answered at its first start: names, ports or the cookie, or all started at once. A node looks for peers only while its database is empty. For the very first node this is as it should be.'
     now:
       - '`rabbitmqctl cluster_status` on each'
-      - 'On a lone one: `rabbitmqctl stop_app; rabbitmqctl reset; rabbitmqctl join_cluster rabbit@OTHER; rabbitmqctl start_app`. The reset deletes what it holds'
+      - destructive: <<risk.member>>
+        do: 'On a lone one: `rabbitmqctl stop_app; rabbitmqctl reset; rabbitmqctl join_cluster rabbit@OTHER; rabbitmqctl start_app`. The reset deletes what it holds'
     prevent: Put cookie and configuration in place before the package starts the node.
     source: 'RabbitMQ: rabbit_peer_discovery.erl, rabbit_mnesia.erl of 3.12; https://github.com/rabbitmq/rabbitmq-server/issues/102'
     matches:
@@ -140,7 +142,8 @@ signatures:
     symptom: The node stays alone.
     meaning: '`stop_app` was run on both nodes, or the other one still boots. "offline" also stands for another cookie, an unknown name or a closed port.'
     now:
-      - 'On the node that is named: `rabbitmqctl start_app`. Only the one that joins is stopped; then `join_cluster` again'
+      - destructive: <<risk.member>>
+        do: 'On the node that is named: `rabbitmqctl start_app`. Only the one that joins is stopped; then `join_cluster` again'
     prevent: Start the first member, and let the others join one by one.
     source: 'RabbitMQ 3.1 and 3.6: rabbit_mnesia.erl'
     matches:
@@ -161,7 +164,8 @@ signatures:
     now:
       - '`rabbitmq-diagnostics -n rabbit@OTHER ping` says which'
       - Compare `sha256sum /var/lib/rabbitmq/.erlang.cookie`; restart RabbitMQ after changing it
-      - 'Only on a node that is to join, for that deletes what it holds: `rabbitmqctl stop_app; rabbitmqctl join_cluster rabbit@OTHER; rabbitmqctl start_app`'
+      - destructive: <<risk.member>>
+        do: 'Only on a node that is to join, for that deletes what it holds: `rabbitmqctl stop_app; rabbitmqctl join_cluster rabbit@OTHER; rabbitmqctl start_app`'
     prevent: Have all members in /etc/hosts, and one cookie before the first start.
     source: 'rabbitmq-server: rabbit_ff_controller.erl; seen with RabbitMQ 4.0.5'
     matches:
@@ -180,7 +184,8 @@ signatures:
     symptom: join_cluster changes nothing.
     meaning: The other node still lists this one. If this one was reset or installed anew, it stays alone all the same.
     now:
-      - 'Compare `rabbitmqctl cluster_status` on both. If they differ: `rabbitmqctl stop_app` here, `rabbitmqctl forget_cluster_node rabbit@THIS` there, then `rabbitmqctl reset` here and join again. That deletes what only this node holds'
+      - destructive: <<risk.member>>
+        do: 'Compare `rabbitmqctl cluster_status` on both. If they differ: `rabbitmqctl stop_app` here, `rabbitmqctl forget_cluster_node rabbit@THIS` there, then `rabbitmqctl reset` here and join again. That deletes what only this node holds'
     prevent: Keep names, cookie and list of members the same on all hosts.
     source: 'RabbitMQ 4.1: join_cluster_command.ex'
     matches:
@@ -200,8 +205,10 @@ signatures:
     meaning: The node has a database of its own or of another cluster, or was reset while the others still list it. Or its name has changed, as with a new container.
     now:
       - Make sure that the others hold the data that you want to keep. Stop this node, and copy /var/lib/rabbitmq/mnesia
-      - 'On a member that runs: `rabbitmqctl forget_cluster_node rabbit@THIS`'
-      - 'Here move the mnesia directory aside and start: the node has lost its users, queues and messages. If it stays alone: `rabbitmqctl stop_app; rabbitmqctl join_cluster rabbit@OTHER; rabbitmqctl start_app`'
+      - destructive: <<risk.member>>
+        do: 'On a member that runs: `rabbitmqctl forget_cluster_node rabbit@THIS`'
+      - destructive: <<risk.member>>
+        do: 'Here move the mnesia directory aside and start: the node has lost its users, queues and messages. If it stays alone: `rabbitmqctl stop_app; rabbitmqctl join_cluster rabbit@OTHER; rabbitmqctl start_app`'
     prevent: Keep names, cookie and list of members the same on all hosts.
     source: 'RabbitMQ 2.8: rabbit_mnesia.erl; Erlang/OTP 27: the messages of mnesia'
     matches:

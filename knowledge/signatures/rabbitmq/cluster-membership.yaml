@@ -21,8 +21,10 @@ signatures:
     symptom: The members stay as they were.
     meaning: join_cluster and reset need `stop_app` first, on the node that changes; join_cluster names another node, which runs. forget_cluster_node runs on a living member and names a stopped one exactly as cluster_status does.
     now:
-      - 'On the joining node: `rabbitmqctl stop_app; rabbitmqctl join_cluster rabbit@OTHER; rabbitmqctl start_app`. Joining or a reset deletes what this node holds'
-      - '"with itself": both have one name, often rabbit@localhost. No member runs: `forget_cluster_node --offline`, only for a member that is gone for good'
+      - destructive: <<risk.member>>
+        do: 'On the joining node: `rabbitmqctl stop_app; rabbitmqctl join_cluster rabbit@OTHER; rabbitmqctl start_app`. Joining or a reset deletes what this node holds'
+      - destructive: <<risk.member>>
+        do: '"with itself": both have one name, often rabbit@localhost. No member runs: `forget_cluster_node --offline`, only for a member that is gone for good'
     prevent: Read `rabbitmqctl cluster_status` before each change.
     source: 'RabbitMQ: rabbit_db_cluster.erl, rabbit_mnesia.erl of 3.12, join_cluster_command.ex'
     matches:
@@ -47,8 +49,10 @@ signatures:
     meaning: Mostly one of the two was wiped, was reset or lost its data while it was away. The others still count it as a member; it knows nothing of them. Or this node was removed with forget_cluster_node, and came back with its old data.
     now:
       - '`rabbitmqctl cluster_status` on a member that runs: who counts as a member'
-      - 'There, when it still lists the node that was wiped or reset: `rabbitmqctl forget_cluster_node rabbit@HOST`'
-      - 'On that node only, with RabbitMQ stopped (it loses its own queues and users): move /var/lib/rabbitmq/mnesia aside, `systemctl start rabbitmq-server`, then `rabbitmqctl stop_app`, `rabbitmqctl join_cluster rabbit@OTHER`, `rabbitmqctl start_app`'
+      - destructive: <<risk.member>>
+        do: 'There, when it still lists the node that was wiped or reset: `rabbitmqctl forget_cluster_node rabbit@HOST`'
+      - destructive: <<risk.member>>
+        do: 'On that node only, with RabbitMQ stopped (it loses its own queues and users): move /var/lib/rabbitmq/mnesia aside, `systemctl start rabbitmq-server`, then `rabbitmqctl stop_app`, `rabbitmqctl join_cluster rabbit@OTHER`, `rabbitmqctl start_app`'
     prevent: Forget a member before its host is installed anew.
     source: 'RabbitMQ: deps/rabbit/src/rabbit_mnesia.erl (inconsistent_cluster); guide: Clustering'
     hastack: hastack status
@@ -74,7 +78,8 @@ signatures:
     meaning: '`cluster_formation.node_cleanup.only_log_warning` is false. A member that is away for a moment is forgotten, and cannot return by itself.'
     now:
       - Set `cluster_formation.node_cleanup.only_log_warning = true`
-      - The removed node must be reset and join anew; what only it held is lost. Then `rabbitmq-queues grow rabbit@NODE all`
+      - destructive: <<risk.member>>
+        do: The removed node must be reset and join anew; what only it held is lost. Then `rabbitmq-queues grow rabbit@NODE all`
     prevent: Keep names, cookie and list of members the same on all hosts.
     source: 'RabbitMQ 4.1: rabbit_peer_discovery_cleanup.erl'
     audit: [MQ59]
@@ -99,8 +104,10 @@ signatures:
     symptom: The cluster is smaller than it should be.
     meaning: Without `--offline` the node that runs the command must run RabbitMQ. With it, that node must be a stopped disc node, and all others must be down too.
     now:
-      - Run `rabbitmqctl forget_cluster_node rabbit@GONE` on a member that runs, while the named one is stopped
-      - 'Only if no member can start: `--offline` on the one that stopped last, after a copy of /var/lib/rabbitmq. What only the forgotten node had is lost'
+      - destructive: <<risk.member>>
+        do: Run `rabbitmqctl forget_cluster_node rabbit@GONE` on a member that runs, while the named one is stopped
+      - destructive: <<risk.member>>
+        do: 'Only if no member can start: `--offline` on the one that stopped last, after a copy of /var/lib/rabbitmq. What only the forgotten node had is lost'
     prevent: Keep names, cookie and list of members the same on all hosts.
     source: 'RabbitMQ 3.5 and 4.1: rabbit_mnesia.erl'
     matches:
@@ -159,7 +166,8 @@ signatures:
     meaning: A quorum queue needs a majority to drop a member. With two copies, the one that is left has none.
     now:
       - '`rabbitmq-queues quorum_status QUEUE`'
-      - Without a majority the queue must be deleted and declared anew; its messages are lost
+      - destructive: <<risk.messages>>
+        do: Without a majority the queue must be deleted and declared anew; its messages are lost
     prevent: Run `rabbitmq-queues shrink NODE` while the member is still up.
     source: 'rabbitmq-server: forget_cluster_node_command.ex; seen with RabbitMQ 4.0.5'
     matches:
@@ -178,7 +186,8 @@ signatures:
     meaning: Quorum queues, streams and Khepri keep the names of their members, so the command does nothing.
     now:
       - 'Keep the old name: `NODENAME=rabbit@OLD` in rabbitmq-env.conf, and OLD in /etc/hosts'
-      - Or remove the member with `forget_cluster_node`, and join it anew under the new name; what only it holds is lost
+      - destructive: <<risk.member>>
+        do: Or remove the member with `forget_cluster_node`, and join it anew under the new name; what only it holds is lost
     prevent: Set NODENAME before the host is renamed.
     source: 'rabbitmq-server: deps/rabbitmq_cli; seen with RabbitMQ 4.0.5'
     matches:
@@ -196,8 +205,10 @@ signatures:
     symptom: This member does not start.
     meaning: It came back without its data, after a reset or in a new container, while the others still count it as a member and connect to it.
     now:
-      - 'Stop it; on a member that runs: `rabbitmqctl forget_cluster_node rabbit@HOST`'
-      - Start it, then `rabbitmqctl stop_app`, `rabbitmqctl join_cluster rabbit@OTHER`, `rabbitmqctl start_app`
+      - destructive: <<risk.member>>
+        do: 'Stop it; on a member that runs: `rabbitmqctl forget_cluster_node rabbit@HOST`'
+      - destructive: <<risk.member>>
+        do: Start it, then `rabbitmqctl stop_app`, `rabbitmqctl join_cluster rabbit@OTHER`, `rabbitmqctl start_app`
     prevent: Keep /var/lib/rabbitmq on a volume; forget a member before it is wiped.
     source: Reports of operators, RabbitMQ 3.6 and older
     matches:

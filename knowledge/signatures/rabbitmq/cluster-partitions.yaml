@@ -24,7 +24,8 @@ signatures:
     meaning: Two members lost and found each other again (cut network, or a freeze longer than net_ticktime) and their metadata went apart.
     now:
       - 'On every member: `rabbitmqctl eval "{rabbit_node_monitor:partitions(), length(mnesia:system_info(running_db_nodes))}."`; good is `{[],3}`'
-      - 'Restart the minority (or the one that was frozen): `systemctl restart rabbitmq-server`; what only that side took since the split is lost. Declare or delete no queues before that'
+      - destructive: <<risk.member>>
+        do: 'Restart the minority (or the one that was frozen): `systemctl restart rabbitmq-server`; what only that side took since the split is lost. Declare or delete no queues before that'
     prevent: pause_minority with three members (before 4.3); net_ticktime longer than freezes that happen (live migration, snapshots of the host).
     source: 'RabbitMQ guide: Clustering and network partitions; measured: freeze of 15 s at net_ticktime 10 partitioned 5 of 5 times, a restart repaired it in 6 s'
     audit: [MQ05, MQ07, MQ13]
@@ -164,7 +165,8 @@ signatures:
     meaning: This member does not reach the others and was not the last one down, or its node name has changed, or its data is of a newer release. It waits (10 x 30 s), then gives up. In Kubernetes the pods wait for each other unless `podManagementPolicy` is Parallel.
     now:
       - 'Start all members at the same time: `systemctl start rabbitmq-server` everywhere'
-      - 'A member that never comes back: `rabbitmqctl force_boot` on the last one that was up, while it is stopped. Copy /var/lib/rabbitmq first: what only the others had is lost. It does not work with Khepri'
+      - destructive: <<risk.writes>>
+        do: 'A member that never comes back: `rabbitmqctl force_boot` on the last one that was up, while it is stopped. Copy /var/lib/rabbitmq first: what only the others had is lost. It does not work with Khepri'
       - 'Members cannot reach each other: ports 4369 and 25672, same cookie, names in /etc/hosts'
     prevent: Boot order without waiting for each other.
     source: 'RabbitMQ: deps/rabbit/src/rabbit_mnesia.erl'
@@ -190,7 +192,8 @@ signatures:
     meaning: The others may have newer data, so it waits for them. They are still down, or it does not reach them.
     now:
       - Start the member that was stopped last, or all at once; then this one
-      - 'If that member is gone for good: `rabbitmqctl force_boot` here. What it alone knew is lost'
+      - destructive: <<risk.writes>>
+        do: 'If that member is gone for good: `rabbitmqctl force_boot` here. What it alone knew is lost'
     prevent: Start members in the reverse order of their stop.
     source: 'rabbitmq-server: rabbit_prelaunch_errors.erl; seen with RabbitMQ 4.0.5'
     matches:

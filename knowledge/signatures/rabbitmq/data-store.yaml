@@ -19,9 +19,12 @@ signatures:
     meaning: 'Mostly they are damaged. It was cut off while writing: power loss, full disk, killed container.'
     now:
       - '`df -h /var/lib/rabbitmq`: room again?'
-      - 'Others run and have a majority: stop this node, `rabbitmqctl forget_cluster_node rabbit@THIS` there; here move /var/lib/rabbitmq/mnesia aside, start, and join anew. Queues that only this node had are lost'
-      - 'not_a_dets_file: stop the node and move the named recovery.dets aside; messages in its queues may be lost'
-      - 'A vhost is not recovered: stop the node and move its directory in mnesia/NODE/msg_stores/vhosts aside. Its messages on this node are lost'
+      - destructive: <<risk.member>>
+        do: 'Others run and have a majority: stop this node, `rabbitmqctl forget_cluster_node rabbit@THIS` there; here move /var/lib/rabbitmq/mnesia aside, start, and join anew. Queues that only this node had are lost'
+      - destructive: <<risk.messages>>
+        do: 'not_a_dets_file: stop the node and move the named recovery.dets aside; messages in its queues may be lost'
+      - destructive: <<risk.messages>>
+        do: 'A vhost is not recovered: stop the node and move its directory in mnesia/NODE/msg_stores/vhosts aside. Its messages on this node are lost'
     prevent: Three members, a disk that keeps what was synced.
     source: 'https://github.com/rabbitmq/rabbitmq-server/pull/2194; RabbitMQ: deps/rabbit/src/rabbit_vhost_process.erl'
     matches:
@@ -53,7 +56,8 @@ signatures:
     now:
       - '`df -h /var/lib/rabbitmq`; stop the node and copy /var/lib/rabbitmq/mnesia'
       - 'Find the directory of the queue that the crash names: mnesia/NODE/msg_stores/vhosts/ID/queues/ID (its file .queue_name tells), before 3.7 mnesia/NODE/queues/ID'
-      - Move it aside, and start. The messages of that queue on this node are lost; users and policies stay
+      - destructive: <<risk.messages>>
+        do: Move it aside, and start. The messages of that queue on this node are lost; users and policies stay
     prevent: Stop brokers before their hosts.
     source: 'RabbitMQ 3.8 and 4.1: rabbit_queue_index.erl, rabbit_classic_queue_store_v2.erl'
     matches:
@@ -95,7 +99,8 @@ signatures:
     meaning: 3.13.5 checks too strictly and refuses queues of older releases. In other releases the files of that queue are incomplete. 4.0 goes on with its start, perhaps without its copy of that queue.
     now:
       - 'On 3.13.5: go to 3.13.6 or later'
-      - 'Else, while the others have a majority: stop this member, forget it there, move its data aside, join anew. Its classic queues are lost; `rabbitmq-queues grow rabbit@THIS all` gives it the quorum queues again'
+      - destructive: <<risk.member>>
+        do: 'Else, while the others have a majority: stop this member, forget it there, move its data aside, join anew. Its classic queues are lost; `rabbitmq-queues grow rabbit@THIS all` gives it the quorum queues again'
     prevent: Upgrade to the newest patch of a series.
     source: 'https://github.com/rabbitmq/rabbitmq-server/issues/11789; RabbitMQ: release notes of 3.13.6'
     matches:
@@ -121,8 +126,10 @@ signatures:
     meaning: 'A power cut or a full disk left a file empty or half written: cluster_nodes.config, nodes_running_at_shutdown, or a .wal, .segment or .dets file of the quorum queues.'
     now:
       - '`df -h /var/lib/rabbitmq`; on another member `rabbitmqctl cluster_status`: go on only if most members run'
-      - 'Here: `systemctl stop rabbitmq-server; mv /var/lib/rabbitmq/mnesia /var/lib/rabbitmq/mnesia.old`. Messages that only this node held are lost'
-      - 'There: `rabbitmqctl forget_cluster_node rabbit@HOST`; start this node, let it join, then `rabbitmq-queues grow rabbit@HOST all`'
+      - destructive: <<risk.member>>
+        do: 'Here: `systemctl stop rabbitmq-server; mv /var/lib/rabbitmq/mnesia /var/lib/rabbitmq/mnesia.old`. Messages that only this node held are lost'
+      - destructive: <<risk.member>>
+        do: 'There: `rabbitmqctl forget_cluster_node rabbit@HOST`; start this node, let it join, then `rabbitmq-queues grow rabbit@HOST all`'
       - 'A single node has nobody to copy from: it also loses accounts, virtual hosts and policies, and you must make them again'
     prevent: Alert on free space; no write cache without a battery.
     source: 'RabbitMQ 3.8: deps/rabbit/src/rabbit_node_monitor.erl; Ra: src/ra_log_wal.erl, src/ra_log_segment.erl'
@@ -153,8 +160,10 @@ signatures:
     now:
       - '`df -h /var/lib/rabbitmq`; stop the node and copy /var/lib/rabbitmq/mnesia'
       - 'The line names rabbit_serial (or update_disk_serial, which reads it), or on a single node nodes_running_at_shutdown or cluster_nodes.config: move only that file aside, and start'
-      - 'Other members run: `rabbitmqctl forget_cluster_node rabbit@THIS` there; here move the mnesia directory aside and join anew. What only this node had is lost'
-      - 'A single node: restore the directory from a backup, or start empty and import the definitions. Its messages are lost then'
+      - destructive: <<risk.member>>
+        do: 'Other members run: `rabbitmqctl forget_cluster_node rabbit@THIS` there; here move the mnesia directory aside and join anew. What only this node had is lost'
+      - destructive: <<risk.broker>>
+        do: 'A single node: restore the directory from a backup, or start empty and import the definitions. Its messages are lost then'
     prevent: Watch the disk and the limits of each member.
     source: 'RabbitMQ 3.5 and 4.1: rabbit_node_monitor.erl, rabbit_guid.erl; Erlang/OTP 27: disk_log'
     instead: [rabbitmq.boot-failed]
@@ -175,7 +184,8 @@ signatures:
     meaning: 'A downgrade, an upgrade that broke off, or data of another release or another node name. In containers: the tag latest brought a new release to an old volume.'
     now:
       - The release that wrote the data starts it
-      - Or run `rabbitmqctl forget_cluster_node rabbit@THIS` on a member that runs, move /var/lib/rabbitmq/mnesia aside here, and join anew; queues that only this node had are lost. A single node loses its accounts, queues and messages by that
+      - destructive: <<risk.member>>
+        do: Or run `rabbitmqctl forget_cluster_node rabbit@THIS` on a member that runs, move /var/lib/rabbitmq/mnesia aside here, and join anew; queues that only this node had are lost. A single node loses its accounts, queues and messages by that
     prevent: No downgrade in place.
     source: 'RabbitMQ: deps/rabbit/src/rabbit_mnesia.erl'
     matches:

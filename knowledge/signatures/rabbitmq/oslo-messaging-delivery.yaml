@@ -77,7 +77,8 @@ signatures:
     meaning: After a failover or a partition RabbitMQ delivers again what was not acknowledged. A few are harmless; a steady stream means that mirrored queues have gone apart.
     now:
       - '`rabbitmqctl cluster_status`: partitions?'
-      - 'If it goes on: plan a break of the APIs, stop all brokers (waiting messages can be lost), start them again, the last one first, then restart the services that complain'
+      - destructive: <<risk.messages>>
+        do: 'If it goes on: plan a break of the APIs, stop all brokers (waiting messages can be lost), start them again, the last one first, then restart the services that complain'
     prevent: Use quorum queues.
     source: 'oslo.messaging: oslo_messaging/_drivers/common.py'
     atLeast: 5
@@ -123,7 +124,8 @@ signatures:
       - '`openstack compute service list --long`; versions of the packages on all hosts'
       - Restart what was upgraded and still runs the old code
       - 'During an upgrade: `[upgrade_levels] compute = auto` in nova.conf'
-      - 'All are upgraded: the record of a removed host keeps the old version. `openstack compute service delete ID` (Cinder: `cinder-manage service remove BINARY HOST`), then restart the services'
+      - destructive: <<risk.records>>
+        do: 'All are upgraded: the record of a removed host keeps the old version. `openstack compute service delete ID` (Cinder: `cinder-manage service remove BINARY HOST`), then restart the services'
     prevent: Controllers first, one release at a time, restart all.
     source: 'oslo.messaging: oslo_messaging/rpc/dispatcher.py; nova admin guide: Upgrades'
     matches:
@@ -143,7 +145,8 @@ signatures:
     symptom: The exchange and its bindings are gone after a restart of the brokers.
     meaning: It was declared before amqp_durable_queues or rabbit_quorum_queue was turned on, or by a service that has them off.
     now:
-      - Make these options the same in all services. Then stop the services, delete the exchange, and start them; messages on their way are lost
+      - destructive: <<risk.messages>>
+        do: Make these options the same in all services. Then stop the services, delete the exchange, and start them; messages on their way are lost
     prevent: Write transport_url of all services from one variable.
     source: 'oslo.messaging 2025.1: impl_rabbit.py'
     audit: [MQ03, MQ27]
@@ -224,7 +227,8 @@ signatures:
     symptom: The broker grows until an alarm blocks all services.
     meaning: Services send notifications, and no Ceilometer or other reader takes them.
     now:
-      - 'Nobody needs them: `driver = noop` in [oslo_messaging_notifications] of each service, then `rabbitmqctl purge_queue QUEUE`, which deletes them'
+      - destructive: <<risk.messages>>
+        do: 'Nobody needs them: `driver = noop` in [oslo_messaging_notifications] of each service, then `rabbitmqctl purge_queue QUEUE`, which deletes them'
       - 'versioned_notifications only: `notification_format = unversioned` in [notifications] of nova.conf. Otherwise start the reader'
     prevent: Give these queues a policy with `message-ttl`.
     source: 'oslo.messaging 2025.1: notify/messaging.py; rabbitmqctl list_queues'

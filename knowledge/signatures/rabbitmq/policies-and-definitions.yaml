@@ -15,7 +15,8 @@ signatures:
     symptom: The policy is not set.
     meaning: The shell, ssh or a playbook took the double quotes away, or they are the curly quotes of a web page.
     now:
-      - 'Single quotes outside, plain double quotes inside: `rabbitmqctl set_policy NAME ''^PREFIX'' ''{"expires":600000}''`. Put your own keys there: this one deletes unused queues with their messages. A queue follows one policy only, so a new one can displace another'
+      - destructive: <<risk.messages>>
+        do: 'Single quotes outside, plain double quotes inside: `rabbitmqctl set_policy NAME ''^PREFIX'' ''{"expires":600000}''`. Put your own keys there: this one deletes unused queues with their messages. A queue follows one policy only, so a new one can displace another'
     prevent: Keep policies in a file of definitions.
     source: RabbitMQ 4.0, run
     matches:
@@ -65,7 +66,8 @@ signatures:
     symptom: The request is refused.
     meaning: 'Mostly a number is given as a string: in the web page the type beside the value is String by default. `ha-mode: exactly` needs a number in ha-params, and `all` takes none. --apply-to takes the plural, such as queues. The limits of a virtual host are max-connections and max-queues.'
     now:
-      - 'Write numbers without quotes: `rabbitmqctl set_policy NAME ''^PREFIX'' ''{"message-ttl":600000}''`. Put your own keys there: this one drops messages after ten minutes'
+      - destructive: <<risk.messages>>
+        do: 'Write numbers without quotes: `rabbitmqctl set_policy NAME ''^PREFIX'' ''{"message-ttl":600000}''`. Put your own keys there: this one drops messages after ten minutes'
     prevent: Keep users, policies and parameters in a file of definitions that is tested.
     source: 'RabbitMQ 4.0, run; 3.8: rabbit_policies.erl, rabbit_mirror_queue_misc.erl'
     matches:

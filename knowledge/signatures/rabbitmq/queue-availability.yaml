@@ -19,7 +19,8 @@ signatures:
     now:
       - '`rabbitmqctl list_unresponsive_queues`; quorum queues: `rabbitmq-queues quorum_status NAME`'
       - 'Start the members that are down first: the queue may come back with them'
-      - 'Else `rabbitmqctl delete_queue -p VHOST NAME`, which loses its messages; restart the services that use it: they declare it anew'
+      - destructive: <<risk.messages>>
+        do: 'Else `rabbitmqctl delete_queue -p VHOST NAME`, which loses its messages; restart the services that use it: they declare it anew'
       - 'Many queues: stop all members, start them again, the last one stopped first; the cloud takes no requests meanwhile'
     prevent: Quorum queues on three members; restart members one at a time, and wait until all copies are there.
     source: 'RabbitMQ: deps/rabbit/src/rabbit_amqqueue.erl; rabbitmq-queues(8)'
@@ -41,7 +42,8 @@ signatures:
     meaning: 'The crash report above says why: a full disk, too few open files, damaged files of the queue, or a bug of this release.'
     now:
       - '`df -h /var/lib/rabbitmq`; the newest point release'
-      - 'One queue again and again: `rabbitmqctl delete_queue NAME`, which loses its messages, and restart its service'
+      - destructive: <<risk.messages>>
+        do: 'One queue again and again: `rabbitmqctl delete_queue NAME`, which loses its messages, and restart its service'
     prevent: Keep RabbitMQ at its newest point release.
     source: https://github.com/rabbitmq/rabbitmq-server/issues/12367
     vague: true
@@ -60,7 +62,8 @@ signatures:
     symptom: Services time out although the cluster looks healthy.
     meaning: A few after a restart are ordinary. If they go on, a mirrored queue lost its leader without a synchronised copy and was never started again.
     now:
-      - 'Only if calls time out: stop all members, then start them all, the last one first. The cloud takes no orders meanwhile, and messages that are not durable are lost'
+      - destructive: <<risk.messages>>
+        do: 'Only if calls time out: stop all members, then start them all, the last one first. The cloud takes no orders meanwhile, and messages that are not durable are lost'
       - Restart the services that still time out
     prevent: Use quorum queues, or wait for the mirrors between restarts.
     source: https://github.com/canonical/hotsos/pull/290
@@ -100,7 +103,8 @@ signatures:
     meaning: A durable classic queue without a copy exists on one member only, and cannot be declared anew elsewhere.
     now:
       - 'Start the member: `systemctl start rabbitmq-server` there'
-      - 'It is gone for good: `rabbitmqctl forget_cluster_node rabbit@IT`, restart the services: they declare the queue anew. The messages on that member are lost'
+      - destructive: <<risk.member>>
+        do: 'It is gone for good: `rabbitmqctl forget_cluster_node rabbit@IT`, restart the services: they declare the queue anew. The messages on that member are lost'
     prevent: Quorum queues (`rabbit_quorum_queue=true`), or classic queues that are not durable.
     source: 'RabbitMQ: deps/rabbit/src/rabbit_amqqueue.erl'
     audit: [MQ02, MQ03]
@@ -159,7 +163,8 @@ signatures:
     meaning: Quorum queues, streams and Khepri need more than half of their members. Members are down or cut off, or ones that are gone for good still count. A timeout alone may also be a member that is overloaded. With Khepri, a member that starts alone waits five minutes without a word, then gives up.
     now:
       - '`rabbitmqctl cluster_status`: start the missing members, all at once'
-      - 'One that never returns: `rabbitmqctl forget_cluster_node rabbit@HOST`, once a majority runs again. Queues that lived only there are lost'
+      - destructive: <<risk.member>>
+        do: 'One that never returns: `rabbitmqctl forget_cluster_node rabbit@HOST`, once a majority runs again. Queues that lived only there are lost'
     prevent: Three members, and only one down at a time.
     source: 'RabbitMQ: rabbit_khepri.erl, rabbit_quorum_queue.erl'
     matches:

@@ -13,7 +13,8 @@ signatures:
     meaning: It was declared durable, quorum or with a TTL by one version or host of a service and differently by another.
     now:
       - Make the setting equal on all hosts (`rabbit_quorum_queue`, `amqp_durable_queues`, `rabbit_transient_quorum_queue`)
-      - Stop the service on all hosts, `rabbitmqctl delete_queue QUEUE` (its messages are lost), start again. An exchange is deleted with `rabbitmqadmin`
+      - destructive: <<risk.messages>>
+        do: Stop the service on all hosts, `rabbitmqctl delete_queue QUEUE` (its messages are lost), start again. An exchange is deleted with `rabbitmqadmin`
     prevent: Change queue types with all services stopped, in a fresh vhost.
     source: 'RabbitMQ: deps/rabbit_common/src/rabbit_misc.erl; oslo.messaging: oslo_messaging/_drivers/impl_rabbit.py'
     audit: [MQ02, MQ03]
@@ -174,7 +175,8 @@ signatures:
     symptom: Messages do not reach the queue.
     meaning: 'At queue.bind: a durable binding is left from a member that failed, and older releases refuse to make it again. At queue.unbind: it is gone already.'
     now:
-      - Start the member that is down; else delete the queue, which loses its messages, and let the client declare it anew
+      - destructive: <<risk.messages>>
+        do: Start the member that is down; else delete the queue, which loses its messages, and let the client declare it anew
     prevent: Use quorum queues and a current release.
     source: 'moooofly/MarkSomethingDown: RabbitMQ, report of 2016-08-17'
     matches:
@@ -231,7 +233,8 @@ signatures:
     symptom: The channel is closed, and the client's next calls fail.
     meaning: It was asked for with if-unused or if-empty, and has consumers or messages. Quorum queues do not have these conditions, and a stream cannot be purged.
     now:
-      - '`rabbitmqctl list_queues name messages consumers`; stop the consumers, and delete it without the condition. Its messages are lost'
+      - destructive: <<risk.messages>>
+        do: '`rabbitmqctl list_queues name messages consumers`; stop the consumers, and delete it without the condition. Its messages are lost'
     prevent: Try clients against a broker of the same release.
     source: RabbitMQ 4.0, run
     matches:

@@ -45,7 +45,8 @@ signatures:
     meaning: One member is above its watermark (`vm_memory_high_watermark`, a part of the memory); the alarm holds for the whole cluster. Mostly a queue grows that nobody reads, or clients leak connections; or the host or container is too small.
     now:
       - '`rabbitmqctl list_queues name messages consumers | sort -k2 -n | tail`: a queue nobody reads'
-      - 'Notifications without a consumer: `rabbitmqctl purge_queue notifications.info` deletes them for good; first be sure that no billing needs them; `driver = noop` in [oslo_messaging_notifications] ends them'
+      - destructive: <<risk.messages>>
+        do: 'Notifications without a consumer: `rabbitmqctl purge_queue notifications.info` deletes them for good; first be sure that no billing needs them; `driver = noop` in [oslo_messaging_notifications] ends them'
       - '`rabbitmq-diagnostics memory_breakdown`. On a small host or in a container: more memory, or check `vm_memory_high_watermark`'
     prevent: Notifications off where nobody consumes them; a length limit by policy.
     source: 'RabbitMQ: deps/rabbit/src/rabbit_alarm.erl; guide: Memory and disk alarms'

@@ -11,7 +11,8 @@ signatures:
     symptom: This broker is missing.
     meaning: The node was ended while it changed its database, or the change failed; it does not try again by itself.
     now:
-      - 'Other members run: on one of them `rabbitmqctl forget_cluster_node rabbit@HOST`; here `mv /var/lib/rabbitmq/mnesia /var/lib/rabbitmq/mnesia.old`, start, and let it join'
+      - destructive: <<risk.member>>
+        do: 'Other members run: on one of them `rabbitmqctl forget_cluster_node rabbit@HOST`; here `mv /var/lib/rabbitmq/mnesia /var/lib/rabbitmq/mnesia.old`, start, and let it join'
       - 'The only broker: put back the copy beside it, `mnesia/rabbit@HOST-upgrade-backup`, and start the old release'
       - 'OpenStack keeps nothing there that it cannot declare again: an empty broker is enough, but waiting messages are lost, and users and permissions must be made again'
     prevent: Upgrade one node at a time, and wait for `rabbitmqctl await_startup`.
@@ -49,7 +50,8 @@ signatures:
     symptom: This member stays down.
     meaning: The package or image went back to an older release. RabbitMQ has no downgrade.
     now:
-      - Install the newer release again. Or move /var/lib/rabbitmq/mnesia aside and make accounts and the cluster anew; the messages are lost
+      - destructive: <<risk.broker>>
+        do: Install the newer release again. Or move /var/lib/rabbitmq/mnesia aside and make accounts and the cluster anew; the messages are lost
     prevent: Pin the release; copy the data directory before an upgrade.
     source: 'RabbitMQ 3.6: rabbit_version.erl'
     matches:
@@ -113,7 +115,8 @@ signatures:
       - Put the old release back on this member and start it
       - 'With all members up: `rabbitmqctl enable_feature_flag all`, then `rabbitmqctl list_feature_flags`'
       - Upgrade again, one member after the other and one release after the other
-      - 'Or begin empty: move /var/lib/rabbitmq/mnesia aside on all members, and make the accounts anew. The messages are lost'
+      - destructive: <<risk.broker>>
+        do: 'Or begin empty: move /var/lib/rabbitmq/mnesia aside on all members, and make the accounts anew. The messages are lost'
     prevent: '`rabbitmqctl enable_feature_flag all` after every upgrade; no release left out.'
     source: 'RabbitMQ: deps/rabbit/src/rabbit_ff_registry_factory.erl, rabbit_prelaunch_feature_flags.erl; guide: Feature flags'
     matches:
@@ -137,7 +140,8 @@ signatures:
     symptom: A kind of queue, or the next upgrade, is refused.
     meaning: An upgrade does not turn new flags on. A flag can be turned on only when all members run and know it.
     now:
-      - '`rabbitmqctl list_feature_flags`; when all members have the same release, `rabbitmqctl enable_feature_flag all`. That cannot be undone, and older releases can no longer join'
+      - destructive: <<risk.irreversible>>
+        do: '`rabbitmqctl list_feature_flags`; when all members have the same release, `rabbitmqctl enable_feature_flag all`. That cannot be undone, and older releases can no longer join'
     prevent: Turn all stable flags on after each upgrade.
     source: 'RabbitMQ 4.0, run; 4.1: rabbit_amqqueue.erl'
     matches:
@@ -155,7 +159,8 @@ signatures:
     symptom: Nothing was changed.
     meaning: All members must run and be reached. One that is gone for good still counts.
     now:
-      - '`rabbitmqctl cluster_status`; start the member. Only if it is gone for good: `rabbitmqctl forget_cluster_node NODE`; what only it held is lost'
+      - destructive: <<risk.member>>
+        do: '`rabbitmqctl cluster_status`; start the member. Only if it is gone for good: `rabbitmqctl forget_cluster_node NODE`; what only it held is lost'
     prevent: Enable all flags after each upgrade, with all members up.
     source: 'rabbitmq-server: rabbit_ff_controller.erl; seen with RabbitMQ 4.0.5'
     matches:
@@ -192,7 +197,8 @@ signatures:
     symptom: khepri_db is not turned on, or a node does not join.
     meaning: The move from Mnesia needs every member that the cluster lists.
     now:
-      - '`rabbitmqctl cluster_status`; start the missing member, or forget it if it is gone for good (what only it held is lost)'
+      - destructive: <<risk.member>>
+        do: '`rabbitmqctl cluster_status`; start the missing member, or forget it if it is gone for good (what only it held is lost)'
     prevent: Try a change on one member first.
     source: 'RabbitMQ 4.1: rabbit_khepri.erl'
     matches:

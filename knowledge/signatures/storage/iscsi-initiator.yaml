@@ -153,7 +153,8 @@ signatures:
     meaning: 'Refused: the target is stopped or listens on another address. No route, timed out: the host is down, or a firewall or the storage network is in the way. For ever, while all works: a session or record of a target that was removed.'
     now:
       - '`nc -vz TARGET 3260`; `iscsiadm -m session -P 3` shows the disks of each session'
-      - 'One that nothing uses: `iscsiadm -m node -T IQN -p PORTAL -u`, then the same with `-o delete`'
+      - destructive: <<risk.records>>
+        do: 'One that nothing uses: `iscsiadm -m node -T IQN -p PORTAL -u`, then the same with `-o delete`'
     prevent: Log out before a target is removed.
     source: 'open-iscsi: usr/io.c; longhorn/website: content/kb/troubleshooting-iscsiadm-no-route-to-host.md'
     matches:

@@ -51,7 +51,8 @@ signatures:
     meaning: An earlier attempt left it, or two files that tgt includes describe it.
     now:
       - '`tgtadm --lld iscsi --op show --mode target`; `grep -r include /etc/tgt`'
-      - 'Only a target without sessions: `tgt-admin --delete IQN`'
+      - destructive: <<risk.records>>
+        do: 'Only a target without sessions: `tgt-admin --delete IQN`'
     prevent: Include the directory of Cinder once.
     source: messages of tgtadm
     instead: [storage.iscsi-target-unusable]

@@ -16,7 +16,8 @@ signatures:
     symptom: The command is refused; nothing has changed.
     meaning: 'The group or the size is missing, or the order is wrong: first the group, then its disks. A volume is GROUP/VOLUME. A dash that was copied from a web page is read as a name.'
     now:
-      - '`vgcreate GROUP /dev/DISK`; `lvcreate -L 10G -n NAME GROUP`; `lvextend -L +10G GROUP/NAME`'
+      - destructive: <<risk.disk>>
+        do: '`vgcreate GROUP /dev/DISK`; `lvcreate -L 10G -n NAME GROUP`; `lvextend -L +10G GROUP/NAME`'
     prevent: '`COMMAND --help` lists the forms.'
     source: 'LVM2: tools/lvmcmdline.c, tools/toollib.c; seen with LVM 2.03.31'
     matches:
@@ -36,7 +37,8 @@ signatures:
     symptom: The command is refused; nothing has changed.
     meaning: An earlier attempt made it, or it is in use for something else.
     now:
-      - '`lvs -a GROUP`; use it or choose another name. `lvremove` destroys its data'
+      - destructive: <<risk.disk>>
+        do: '`lvs -a GROUP`; use it or choose another name. `lvremove` destroys its data'
     prevent: Let scripts look first.
     source: 'LVM2: lib/metadata/lv_manip.c'
     matches:
@@ -93,7 +95,8 @@ signatures:
     symptom: The command is refused; nothing has changed.
     meaning: The file system is larger than the new size, and would be destroyed. ext4 can shrink while it is unmounted; XFS, thin pools and volumes with snapshots cannot.
     now:
-      - 'ext4, after a backup: `lvreduce --resizefs -L SIZE GROUP/VOLUME`'
+      - destructive: <<risk.repair>>
+        do: 'ext4, after a backup: `lvreduce --resizefs -L SIZE GROUP/VOLUME`'
       - Else copy the data to a new, smaller volume
     prevent: Leave room in the group, and grow volumes when needed.
     source: 'LVM2: lib/metadata/lv_manip.c'

@@ -91,7 +91,7 @@ signatures:
     meaning: It is mounted, multipath or a software RAID has taken it, or a logical volume on it is still mapped, as that of an earlier OSD.
     now:
       - '`lsblk DISK` shows what lies on it. If nobody needs that: `dmsetup remove NAME`, `multipath -f NAME` or `mdadm --stop DEVICE`'
-    prevent: Remove OSDs with `ceph-volume lvm zap --destroy`; keep local disks out of multipath.
+    prevent: Remove the logical volumes of an OSD when it is retired; keep local disks out of multipath.
     source: 'Ceph: src/ceph-volume/ceph_volume/devices/lvm/zap.py'
     matches:
       - '2026-11-21T12:03:04.123456789Z  stderr: wipefs: error: /dev/sdc: probing initialization failed: Device or resource busy'
@@ -109,7 +109,8 @@ signatures:
     meaning: An earlier attempt or another use left its volume group or file system there. LVM asks before it wipes, and a program cannot answer.
     now:
       - '`pvs`; `wipefs DEVICE` lists what is there; a group that fits can be used as it is'
-      - 'When nobody needs it: `vgremove GROUP`, `wipefs -a DEVICE`; both destroy the data'
+      - destructive: <<risk.disk>>
+        do: 'When nobody needs it: `vgremove GROUP`, `wipefs -a DEVICE`; both destroy the data'
     prevent: Wipe disks before a second attempt.
     source: 'LVM of Debian 13: the messages in lvm'
     matches:
@@ -147,7 +148,8 @@ signatures:
     symptom: It is not removed, emptied or shrunk.
     meaning: Its extents must move first, and the other disks of the group need room for them.
     now:
-      - '`pvs -o +pv_used`; `vgextend GROUP NEW`, `pvmove DISK`, then `vgreduce GROUP DISK`. Forcing `pvremove` loses the volumes'
+      - destructive: <<risk.disk>>
+        do: '`pvs -o +pv_used`; `vgextend GROUP NEW`, `pvmove DISK`, then `vgreduce GROUP DISK`. Forcing `pvremove` loses the volumes'
       - '`pvresize` to a smaller size: extents at the end are in use. `pvs --segments`; move them forward with `pvmove --alloc anywhere DISK:FIRST-LAST`'
     prevent: Add the new disk first.
     source: messages of lvm
@@ -167,7 +169,8 @@ signatures:
     symptom: The command is refused; nothing has changed.
     meaning: 'It must leave its group first. Metadata is missing: the other disks of the group are not seen here.'
     now:
-      - '`pvs -o +pv_used`; `pvmove DISK`, `vgreduce GROUP DISK`, then `pvremove DISK`. Forcing it loses the volumes on it'
+      - destructive: <<risk.disk>>
+        do: '`pvs -o +pv_used`; `pvmove DISK`, `vgreduce GROUP DISK`, then `pvremove DISK`. Forcing it loses the volumes on it'
     prevent: Remove volumes, then the group, then its disks.
     source: 'LVM2: tools/toollib.c'
     matches:
@@ -193,7 +196,8 @@ signatures:
     now:
       - '`lsblk`; `pvs -a`; bring the disk back, then `vgchange -ay GROUP`'
       - 'Devices file: `lvmdevices --adddev DISK`, or `vgimportdevices -a`'
-      - '`vgreduce --removemissing` only when the data on that disk is given up'
+      - destructive: <<risk.disk>>
+        do: '`vgreduce --removemissing` only when the data on that disk is given up'
     prevent: Set up loop devices by a unit that runs before cinder-volume.
     source: 'LVM of Debian 13: the messages in lvm'
     matches:

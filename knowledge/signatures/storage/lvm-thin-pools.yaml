@@ -50,7 +50,8 @@ signatures:
     meaning: Many snapshots or small chunks filled the metadata volume, though the data has room.
     now:
       - '`lvs -a -o +metadata_percent`; `lvextend --poolmetadatasize +1G GROUP/POOL`'
-      - 'If that is refused or the pool stays read-only: stop its users, deactivate it, and copy the disks, since a repair can lose mappings. Then `lvconvert --repair GROUP/POOL`, and extend it'
+      - destructive: <<risk.repair>>
+        do: 'If that is refused or the pool stays read-only: stop its users, deactivate it, and copy the disks, since a repair can lose mappings. Then `lvconvert --repair GROUP/POOL`, and extend it'
     prevent: '`thin_pool_autoextend_threshold` below 100, and free room in the group.'
     source: 'Linux 6.1: messages of dm-persistent-data.ko; Linux 6.1: messages of dm-thin-pool.ko'
     matches:
@@ -108,7 +109,8 @@ signatures:
     meaning: 'With status 2 or "execvp failed" the program thin_check is missing: install thin-provisioning-tools. Else its metadata ran full or was damaged by a power cut.'
     now:
       - '`which thin_check`; else install thin-provisioning-tools (device-mapper-persistent-data)'
-      - Copy the disks first, a repair can lose volumes; then `lvchange -an VG/POOL`, `lvconvert --repair VG/POOL`, `vgchange -ay VG`
+      - destructive: <<risk.repair>>
+        do: Copy the disks first, a repair can lose volumes; then `lvchange -an VG/POOL`, `lvconvert --repair VG/POOL`, `vgchange -ay VG`
     prevent: Watch Meta% in `lvs`; leave free room in the volume group.
     source: 'LVM2: lib/activate/dev_manager.c'
     matches:

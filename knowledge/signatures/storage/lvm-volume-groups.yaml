@@ -12,7 +12,8 @@ signatures:
     meaning: 'The name is misspelt (dashes are doubled under /dev/mapper only), or the group was never made; `lvextend` takes GROUP/VOLUME, and reads a bare volume or a disk as a group. Or its disk is not there: a loop device or an iSCSI session is gone after a reboot, DRBD is secondary here, or a filter or the devices file of LVM hides it.'
     now:
       - '`vgs; pvs; lsblk`; `losetup -a`; `lvmconfig devices/filter devices/global_filter`'
-      - 'Bring the disk back, then `vgchange -ay GROUP`; for Cinder restart cinder-volume. `pvcreate` and `vgcreate` overwrite a disk: only for a new group'
+      - destructive: <<risk.disk>>
+        do: 'Bring the disk back, then `vgchange -ay GROUP`; for Cinder restart cinder-volume. `pvcreate` and `vgcreate` overwrite a disk: only for a new group'
       - 'In the initramfs or from GRUB, after a rename: correct `root=`, `rd.lvm.lv=` and /etc/fstab, and build the initramfs anew'
       - 'A cloned or moved disk on RHEL 9: `vgimportdevices -a` enters it into the devices file'
     prevent: A disk of its own, and a filter that lets it through.
@@ -107,7 +108,8 @@ signatures:
     meaning: Something wrote over the start of the disk, or two hosts changed the group without locks.
     now:
       - Copy the start of the disk, and /etc/lvm/backup and archive; `pvck --dump headers DISK`
-      - Restore as pvck(8) and vgcfgrestore(8) say. A plain `pvcreate` or `vgcreate` loses the volumes
+      - destructive: <<risk.repair>>
+        do: Restore as pvck(8) and vgcfgrestore(8) say. A plain `pvcreate` or `vgcreate` loses the volumes
     prevent: Keep /etc/lvm in the backup.
     source: 'LVM2 2.02.186: its messages'
     matches:
@@ -126,7 +128,8 @@ signatures:
     symptom: No volume or snapshot can be made, though the disks have room.
     meaning: The area for metadata, 1 MiB by default, holds about a thousand volumes.
     now:
-      - '`vgs -o +vg_mda_size,vg_mda_free`; remove volumes that nobody needs, or add a second group'
+      - destructive: <<risk.deletion>>
+        do: '`vgs -o +vg_mda_size,vg_mda_free`; remove volumes that nobody needs, or add a second group'
     prevent: '`pvcreate --metadatasize 64m` for groups of Cinder.'
     source: messages of lvm
     matches:

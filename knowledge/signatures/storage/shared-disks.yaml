@@ -112,7 +112,8 @@ signatures:
     meaning: 'It met an I/O error or metadata that does not fit. Likely the path to the disk failed, or a host wrote without locks or fencing: `lock_nolock`, an fsck while mounted, a split of DRBD.'
     now:
       - '`dmesg -T`: I/O errors before it? Then reboot this host'
-      - Unmount it on all hosts, save the metadata (`gfs2_edit savemeta`), then `fsck.gfs2 DEVICE`
+      - destructive: <<risk.repair>>
+        do: Unmount it on all hosts, save the metadata (`gfs2_edit savemeta`), then `fsck.gfs2 DEVICE`
     prevent: Working fencing; no caching of the shared disk in a hypervisor.
     source: 'Linux 6.1: messages of gfs2.ko'
     ends: never

@@ -159,7 +159,8 @@ signatures:
     meaning: 'Stale: the NFS export was made anew, or moved to a server with another `fsid`. Needs cleaning: the file system is damaged. Quota: that of the user is used up; at the start of a container it is often that of kernel keys. No locks: on NFS 3, rpc.statd or lockd does not run or is behind a firewall.'
     now:
       - 'Stale: mount it again, and give the export the same `fsid=` on all servers'
-      - 'Damaged: unmount it and copy the device, because a repair can drop files; then `xfs_repair` or `fsck`'
+      - destructive: <<risk.repair>>
+        do: 'Damaged: unmount it and copy the device, because a repair can drop files; then `xfs_repair` or `fsck`'
       - 'Quota: raise it; for "session key" raise `kernel.keys.maxkeys` with sysctl'
     prevent: A fixed `fsid=` for exports that move.
     source: the texts of ESTALE, EUCLEAN and EDQUOT in the C library

@@ -10,6 +10,7 @@ import {
 } from '../../lib/markup.ts';
 import { sarifDocument } from '../../lib/sarif.ts';
 import { formatPosition } from '../../model/error.ts';
+import { UNTESTED, destructiveMark } from '../../model/remedy.ts';
 import type { AuditFinding } from '../finding.ts';
 import { EFFECTS, severityOf } from '../rule.ts';
 import type { Rule } from '../rule.ts';
@@ -22,13 +23,18 @@ export function sarifText(report: AuditReport, rules: readonly Rule[], version: 
     ...report.findings.map((finding) => ({ finding, fingerprint: finding.fingerprint })),
     ...report.setAside.map(({ finding, reason }) => ({ finding, fingerprint: finding.fingerprint, reason })),
   ];
-  return sarifDocument({ rules: rules.map((rule) => ({ ...rule, severity: severityOf(rule) })), results, version });
+  const described = rules.map((rule) => ({
+    ...rule,
+    severity: severityOf(rule),
+    remediation: `${destructiveMark(rule)}${rule.remediation}\nRemedy: ${UNTESTED}`,
+  }));
+  return sarifDocument({ rules: described, results, version });
 }
 
 export function junitText(report: AuditReport): string {
   const cases = report.findings.map((finding) => {
     const name = xml(`${finding.rule} ${formatPosition(finding.at)}`);
-    const body = xml(`${finding.message}\n${finding.impact}\n${finding.remediation}`);
+    const body = xml(`${finding.message}\n${finding.impact}\n${finding.remediation}\nRemedy: ${UNTESTED}`);
     const failure =
       finding.severity === 'info'
         ? `<system-out>${body}</system-out>`
@@ -72,9 +78,10 @@ function htmlRule(findings: readonly AuditFinding[]): string {
     `<article class="${first.severity}"><h3><span class="severity">${first.severity}</span> ${xml(first.title)} <small>${first.rule}</small></h3>`,
     `<p>${proseMarkup(first.impact.slice(3))}</p>`,
     foldedList(findings.map(placeHtml), MOST_PLACES, 'places'),
+    first.destructive === undefined ? '' : `<p><strong>${xml(destructiveMark(first))}</strong></p>`,
     writes.length === 0 ? '' : `${labelledMarkup('Write')}<pre>${xml(writes.join('\n'))}</pre>`,
     ...advice.map((text) => (writes.length === 0 ? labelledMarkup('What to do', text) : `<p>${proseMarkup(text)}</p>`)),
-    `<small>Source: ${xml(first.source)}</small></article>`,
+    `<small>Remedy: ${UNTESTED}. Source: ${xml(first.source)}</small></article>`,
   ].join('\n');
 }
 

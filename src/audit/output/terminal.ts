@@ -6,6 +6,7 @@ import { plural } from '../../lib/text.ts';
 import { formatPosition } from '../../model/error.ts';
 import type { Position } from '../../model/error.ts';
 import type { Severity } from '../../model/finding.ts';
+import { UNTESTED, destructiveMark } from '../../model/remedy.ts';
 import type { AuditFinding } from '../finding.ts';
 import { EFFECTS } from '../rule.ts';
 import type { Effect } from '../rule.ts';
@@ -88,6 +89,7 @@ function rulesOf(rules: readonly (readonly AuditFinding[])[], options: TextOptio
       ...shown.map(({ at, message }) => `    ${formatPosition(at)}: ${message}`),
       ...(more === 0 ? [] : [`    and ${more} more places (--verbose)`]),
       `    effect: ${first.impact.slice(3)}`,
+      ...(first.destructive === undefined ? [] : [`    ${destructiveMark(first).trim()}`]),
       ...adviceLines(shown),
       `    source: ${first.source}`,
       '',
@@ -106,7 +108,9 @@ function adviceLines(findings: readonly AuditFinding[]): readonly string[] {
 /** Of findings of one rule: the exact lines to write, and what the rule advises, once. */
 export function adviceOf(findings: readonly AuditFinding[]) {
   const writes = new Set(findings.flatMap(({ write }) => write ?? []));
-  const advice = new Set(findings.map(({ write = '', remediation }) => remediation.slice(write.length).trim()));
+  const advice = new Set(
+    findings.map((each) => each.remediation.slice(`${destructiveMark(each)}${each.write ?? ''}`.length).trim()),
+  );
   return { writes: [...writes], advice: [...advice].filter((text) => text !== '') };
 }
 
@@ -134,7 +138,7 @@ function summary(report: AuditReport, { files }: TextOptions): string {
   if (first === undefined) return counts;
   const patches = findings.filter(({ patch }) => patch !== undefined).length;
   const fix = patches === 0 ? '' : `; --fix prints a patch for ${patches} of them`;
-  return `${counts}Begin with ${first.rule}, at the top${fix}; --write-baseline FILE sets aside what is to stay\n`;
+  return `Remedies are ${UNTESTED}: review each before you apply it.\n${counts}Begin with ${first.rule}, at the top${fix}; --write-baseline FILE sets aside what is to stay\n`;
 }
 
 function heading(text: string, color: boolean): string {

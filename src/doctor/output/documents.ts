@@ -1,6 +1,7 @@
 // A diagnosis for other programs: JSON and SARIF. Pure.
 import { sha256Hex } from '../../lib/hash.ts';
 import { sarifDocument } from '../../lib/sarif.ts';
+import { remedyStatus } from '../../model/remedy.ts';
 import type { DoctorReport } from '../diagnose.ts';
 import { isoTime } from '../diagnose.ts';
 import { sentence } from '../sentence.ts';
@@ -48,11 +49,11 @@ function eventJson(episode: Episode) {
 }
 
 export function sarifText(report: DoctorReport, signatures: readonly Signature[], version: string): string {
-  const rules = signatures.map(({ id, title, meaning, now, severity }) => ({
+  const rules = signatures.map(({ id, title, meaning, now, severity, ...rest }) => ({
     id,
     title,
     explanation: meaning,
-    remediation: now.join('\n'),
+    remediation: [...now, `Remedy: ${remedyStatus(rest)}`].join('\n'),
     severity,
   }));
   const results = report.findings.map((finding) => ({

@@ -1,6 +1,7 @@
 // A diagnosis as one self-contained HTML file. It is handed on, so it tells what the terminal tells. Pure.
 import { escapeMarkup, findingsPage, foldedList, headedList, labelledMarkup, proseMarkup } from '../../lib/markup.ts';
 import { formatPosition } from '../../model/error.ts';
+import { remedyStatus } from '../../model/remedy.ts';
 import type { DoctorFinding, DoctorReport } from '../diagnose.ts';
 import { isoTime } from '../diagnose.ts';
 import { headOf, sentence } from '../sentence.ts';
@@ -62,7 +63,8 @@ function remarkHtml(head: string, { signature, evidence }: Episode): string {
   return [
     `<article class="info"><h3>${head}</h3><pre>${escapeMarkup(evidence.map(({ text }) => text).join('\n'))}</pre>`,
     `<h4>${escapeMarkup(signature.title)} <small>${escapeMarkup(signature.id)}</small></h4>`,
-    `<p>${proseMarkup(signature.meaning)}</p><ul>${steps.join('')}</ul></article>`,
+    `<p>${proseMarkup(signature.meaning)}</p><ul>${steps.join('')}</ul>`,
+    `${labelledMarkup('Remedy', remedyStatus(signature))}</article>`,
   ].join('');
 }
 

@@ -23,6 +23,7 @@ const finding = {
   message: text,
   at: position,
   remediation: text,
+  remedyStatus: text,
   source: text,
   title: text,
   meaning: text,

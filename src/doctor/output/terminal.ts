@@ -4,6 +4,7 @@ import { overview } from '../../lib/overview.ts';
 import { formatDuration, listed, plural } from '../../lib/text.ts';
 import { formatPosition } from '../../model/error.ts';
 import type { Severity } from '../../model/finding.ts';
+import { remedyStatus } from '../../model/remedy.ts';
 import type { DoctorReport, Unknown } from '../diagnose.ts';
 import { isoTime } from '../diagnose.ts';
 import { headOf, sentence } from '../sentence.ts';
@@ -220,12 +221,17 @@ function adviceOnce(
 
 function adviceLines(signature: Signature, full: boolean): readonly string[] {
   const steps = signature.now.map((step) => `     - ${step}`);
-  if (!full) return [`   ${signature.id}: ${signature.title}`, `     ${signature.meaning}`, ...steps];
+  if (!full)
+    return [
+      `   ${signature.id}: ${signature.title}`,
+      `     ${signature.meaning} Remedy (${remedyStatus(signature)}):`,
+      ...steps,
+    ];
   return [
     `   ${signature.id}: ${signature.title}`,
     `     users:   ${signature.symptom}`,
     `     means:   ${signature.meaning}`,
-    '     do now:',
+    `     do now:  (${remedyStatus(signature)})`,
     ...steps,
     `     change:  ${signature.prevent}`,
     ...(signature.hastack === undefined ? [] : [`     hastack: \`${signature.hastack}\``]),

@@ -83,6 +83,7 @@ const rules: readonly Rule[] = [
     id: 'PE14', letter: 'L', effect: 'outage', source: 'votequorum(5): two_node, wait_for_all',
     title: 'One of two nodes does not start alone',
     explanation: 'two_node switches wait_for_all on: after both were down, the first has no quorum until it has seen the other. That is meant, and keeps an old copy from being used.',
+    destructive: 'if the other side still runs, both write and corrupt the data',
     remediation: 'When the other node is surely off: `pcs quorum unblock`. To start alone without a person, add a quorum device.',
     evaluate: (estate) => each(estate, (file) => all(file, 'quorum', 'wait_for_all').some(({ value }) => value === '0') || sectionsAt(file.document.nodes, 'nodelist.node').length > 2 ? [] : all(file, 'quorum', 'two_node').filter(({ value }) => value === '1').map((option) => hit(file, option, 'two_node waits for both nodes at the start'))),
   },

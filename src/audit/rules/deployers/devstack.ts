@@ -28,6 +28,7 @@ const rules: readonly Rule[] = [
     id: 'DP02', letter: 'H', effect: 'outage', source: 'DevStack: functions-common, doc/source/configuration.rst',
     title: 'A line of local.conf has the wrong form',
     explanation: 'stack.sh stops, often much later and at another place.',
+    destructive: 'stacking again deletes the data of this DevStack',
     remediation: 'Correct the line; then `./unstack.sh; ./stack.sh`, which deletes the data of this DevStack.',
     evaluate: (estate) => estate.of('devstack').flatMap((file) => lineHits(file, LINES)),
   },

@@ -50,6 +50,7 @@ const rules: readonly Rule[] = [
     id: 'DB04', letter: 'C', effect: 'data', source: 'Galera manual: "gcomm://" forms a new cluster; pc.bootstrap',
     title: 'Each start founds a new cluster',
     explanation: 'The next restart of this member makes a second, empty-handed cluster: data diverges.',
+    destructive: 'a bootstrap on the wrong member loses committed writes; copy the data directories first',
     remediation: 'List the members: `wsrep_cluster_address = gcomm://10.0.0.1,10.0.0.2,10.0.0.3`; only a cluster that is wholly down is started by galera_new_cluster, on the member with the newest data.',
     evaluate: (estate) => perMember(estate, (host) => {
       const address = host.mycnf('wsrep_cluster_address');

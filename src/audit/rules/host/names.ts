@@ -72,7 +72,8 @@ const rules: readonly Rule[] = [
     id: 'HN07', letter: 'M', effect: 'errors', source: 'https://github.com/systemd/systemd/issues/9609; machine-id(5): unique to the host',
     title: 'Two hosts have one machine ID',
     explanation: 'They were copied from one disk. Both get one address from DHCP, and logs and inventories take them for one host.',
-    remediation: 'On one of them: `rm /etc/machine-id /var/lib/dbus/machine-id && systemd-machine-id-setup`, then restart it.',
+    destructive: 'replaces the machine ID; DHCP leases and generated MAC addresses can change',
+    remediation: 'On one of them: `rm -f /etc/machine-id /var/lib/dbus/machine-id && systemd-machine-id-setup`, then restart it.',
     evaluate: (estate) => sameIdentity(estate, /\/machine-id$/),
   },
 ]; // prettier-ignore

@@ -136,6 +136,7 @@ const rules: readonly Rule[] = [
     id: 'PE01', letter: 'H', effect: 'outage', source: 'Pacemaker 1.1.12: no-quorum-policy (stop by default), expected-quorum-votes',
     title: 'Two nodes with Corosync 1 stop everything when one is lost',
     explanation: 'One of two has no quorum, and this stack has no two_node. The survivor stops its resources instead of taking over.',
+    destructive: 'without working fencing, both sides of a partition write',
     remediation: 'Set up fencing, then run `crm configure property no-quorum-policy=ignore`; or add a third node.',
     evaluate: (estate) => eachCluster(estate, (file) => {
       const votes = lastOption(file.document.properties, 'expected-quorum-votes');

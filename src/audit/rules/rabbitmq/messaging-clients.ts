@@ -68,6 +68,7 @@ const rules: readonly Rule[] = [
     id: 'MQ27', letter: 'H', effect: 'errors', source: 'RabbitMQ: a queue is declared again only with the same properties; oslo.messaging: amqp_durable_queues; comparison of the hosts',
     title: 'Hosts declare the queues of a service differently',
     explanation: 'Whoever comes second gets "PRECONDITION_FAILED - inequivalent arg \'durable\'" and does not work.',
+    destructive: 'queues and exchanges must be deleted, with their messages, while the services are stopped',
     remediation: 'Write the same amqp_durable_queues on all hosts, stop the service everywhere, delete its queues and exchanges (messages in them are lost), and start it.',
     evaluate: (estate) => [...grouped(transports(estate), ({ file }) => file.name).values()].flatMap((same) => {
       const [first, ...others] = same.filter(({ file }) => !YES.test(iniOption(file.document, SECTION, 'rabbit_quorum_queue')?.value ?? ''));
@@ -114,6 +115,7 @@ const rules: readonly Rule[] = [
     id: 'MQ30', letter: 'L', effect: 'outage', source: 'https://github.com/projectcalico/felix/issues/512 and https://github.com/rcbops/rpc-maas/pull/287: queues without a reader stop the broker one day',
     title: 'Notifications that perhaps nobody reads',
     explanation: 'Each change in the cloud adds a message to notifications.info. Without Ceilometer or another reader the queue grows until the broker has no memory or disk left and stops all services.',
+    destructive: 'deletes queued messages',
     remediation: 'Ask `rabbitmqctl list_queues name messages consumers`. Without a consumer write `driver = noop` in [oslo_messaging_notifications] and purge the queue.',
     evaluate: (estate) => estate.of('oslo').some(({ name }) => READERS.test(name)) ? [] : transports(estate).flatMap(({ file }) => {
       const driver = iniOption(file.document, 'oslo_messaging_notifications', 'driver') ?? iniOption(file.document, 'DEFAULT', 'notification_driver');

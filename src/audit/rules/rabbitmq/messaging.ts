@@ -34,6 +34,7 @@ const rules: readonly Rule[] = [
     id: 'MQ02', letter: 'H', effect: 'outage', source: 'oslo.messaging: rabbit_quorum_queue is false by default; RabbitMQ: classic queues are not replicated',
     title: 'Queues of a service are not replicated',
     explanation: 'When the broker that holds them fails, the service does not answer until its queues are declared anew.',
+    destructive: 'queues and exchanges must be deleted, with their messages, while the services are stopped',
     remediation: 'Write `rabbit_quorum_queue = true` in [oslo_messaging_rabbit] of all services, and remove rabbit_ha_queues and amqp_auto_delete: neither works beside it. Their queues and exchanges must be deleted once while all are stopped; messages in them are lost.',
     needsSection: true,
     evaluate: (estate) => transports(estate).filter(({ brokers }) => brokers.length !== 1).flatMap(({ file }) => isTrue(file, 'rabbit_quorum_queue') ? [] : [hit(file, iniOption(file.document, SECTION, 'rabbit_quorum_queue') ?? sectionPlace(file.document, SECTION), 'rabbit_quorum_queue is not true')]),
@@ -42,6 +43,7 @@ const rules: readonly Rule[] = [
     id: 'MQ03', letter: 'H', effect: 'errors', source: 'comparison of the services; RabbitMQ: queue type cannot be redeclared',
     title: 'Some services use quorum queues and others do not',
     explanation: 'A queue that two services share cannot be declared by both: PRECONDITION_FAILED in their logs.',
+    destructive: 'queues and exchanges must be deleted, with their messages, while the services are stopped',
     remediation: 'Write the same rabbit_quorum_queue in all services; where it is true, remove rabbit_ha_queues and amqp_auto_delete. Queues and exchanges that change their kind must be deleted once while their services are stopped.',
     evaluate: (estate) => {
       const all = transports(estate).map(({ file }) => ({ file, on: isTrue(file, 'rabbit_quorum_queue') }));
@@ -52,7 +54,8 @@ const rules: readonly Rule[] = [
     id: 'MQ04', letter: 'M', effect: 'errors', source: 'oslo.messaging: rabbit_transient_quorum_queue, rabbit_stream_fanout, use_queue_manager',
     title: 'Reply and fanout queues are not replicated',
     explanation: 'When a broker fails, calls in flight lose their answers and time out after a minute.',
-    remediation: 'Write rabbit_transient_quorum_queue = true, rabbit_stream_fanout = true, rabbit_qos_prefetch_count = 1 (streams are refused with 0), use_queue_manager = true. The last needs lock_path in [oslo_concurrency]: a directory that the service may write.',
+    destructive: 'queues and exchanges must be deleted, with their messages, while the services are stopped',
+    remediation: 'Write rabbit_transient_quorum_queue = true, rabbit_stream_fanout = true, rabbit_qos_prefetch_count = 1 (streams are refused with 0), use_queue_manager = true. The last needs lock_path in [oslo_concurrency]: a directory that the service may write. Do not roll this out host by host: the fanout exchanges become durable, and RabbitMQ refuses the mismatch (PRECONDITION_FAILED). Plan API downtime, stop all services that share the virtual host, change them all, delete their reply and fanout queues and fanout exchanges once, then start them.',
     evaluate: (estate) => transports(estate).filter(({ file }) => isTrue(file, 'rabbit_quorum_queue')).flatMap(({ file }) => {
       const missing = ['rabbit_transient_quorum_queue', 'rabbit_stream_fanout', 'use_queue_manager'].filter((key) => !isTrue(file, key));
       const lacksPrefetch = Number(iniOption(file.document, SECTION, 'rabbit_qos_prefetch_count')?.value ?? 0) <= 0;
@@ -121,6 +124,7 @@ const rules: readonly Rule[] = [
     id: 'MQ10', letter: 'L', effect: 'slow', source: 'RabbitMQ documentation: quorum queues, replication factor',
     title: 'More than seven replicas of a queue',
     explanation: 'Every message waits for more brokers than it need.',
+    destructive: 'delete_member discards a replica of the queue',
     remediation: 'Write a group size of 3 or 5. Queues that exist keep their replicas until `rabbitmq-queues delete_member`.',
     evaluate: (estate) => policies(estate).flatMap(({ file, definition }) => ['quorum-initial-group-size', 'target-group-size', 'x-quorum-initial-group-size'].flatMap((key) => {
       const size = jsonMember(definition, key);
