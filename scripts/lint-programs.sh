@@ -1,0 +1,16 @@
+#!/bin/sh
+# flake8 on every .py file and ShellCheck on every .sh file, except samples of other people's files and golden files.
+set -eu
+cd "$(dirname "$0")/.."
+
+each() {
+  pattern=$1
+  shift
+  find .ci bench scripts src test \( -path test/field -o -name __golden__ -o -name .hastack \) -prune \
+    -o -type f -name "$pattern" -exec "$@" {} +
+}
+
+status=0
+each '*.py' flake8 --max-line-length 120 || status=1
+each '*.sh' shellcheck || status=1
+exit "$status"
