@@ -1,14 +1,7 @@
-// npm run tempest -- --spec FILE --clouds FILE (--image NAME | --guest FILE) [--netns PATH] [--concurrency 2] [--keep]
-//   --clouds  the clouds.yaml that apply wrote: .hastack/<cluster>/credentials/clouds.yaml, of a lab below lab/
-//   --image   an image the cloud has; --guest: a file that is uploaded and removed again (.raw, else qcow2)
-//   --user    who logs in to the image by ssh; root unless given
-//   --netns   network namespace that Tempest runs in, for a lab: /run/netns/...
-//   --only    regular expression: just these tests of the set, to look at one that failed
-//   --keep    leaves image, flavors and network in the cloud, and the work directory
-// Runs the smoke set of Debian's Tempest against the public VIP from outside. Prints what was run, failed and skipped;
-// exit status 1 when a test failed or fewer than 95 % of the smoke set were run. Left out: scripts/tempest/exclude.txt.
-// Needs root and mmdebstrap. Passwords stand in files of mode 0600 in a directory that is removed afterwards.
+// Runs Debian's Tempest against a cloud: npm run tempest -- --help
+// Passwords stand in files of mode 0600 in a directory that is removed afterwards.
 import {
+  appendFileSync,
   chmodSync,
   copyFileSync,
   existsSync,
@@ -22,34 +15,36 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { parse, stringify } from 'yaml';
 import { Chroot, prepareChroot } from './tempest/chroot.mjs';
 import { cloudOf, cloudsInside, externalOf, hostsText, iniText, tempestConf } from './tempest/config.mjs';
-import { LEAST_SHARE, listed, ofCloud, resultOf, verdict } from './tempest/results.mjs';
+import { USAGE, readOptions } from './tempest/options.mjs';
+import {
+  LEAST_SHARE,
+  counts,
+  exclusionsIn,
+  exitCode,
+  listed,
+  ofCloud,
+  outcomes,
+  queueOf,
+  resultsIn,
+  setOf,
+} from './tempest/results.mjs';
 
 const HERE = fileURLToPath(new URL('tempest/', import.meta.url));
-const USAGE = 'usage: npm run tempest -- --spec FILE --clouds FILE (--image NAME | --guest FILE) [--netns PATH]';
+/** Seconds after which Tempest fails a test that hangs; its slow classes multiply this. */
+const TEST_TIMEOUT = 1200;
 
-const { values } = parseArgs({
-  options: {
-    spec: { type: 'string' },
-    clouds: { type: 'string' },
-    cloud: { type: 'string' },
-    image: { type: 'string' },
-    guest: { type: 'string' },
-    user: { type: 'string', default: 'root' },
-    netns: { type: 'string' },
-    concurrency: { type: 'string', default: '2' },
-    only: { type: 'string' },
-    keep: { type: 'boolean', default: false },
-  },
+const values = await readOptions().catch((error) => {
+  console.error(`${error.message}\nsee: npm run tempest -- --help`);
+  process.exit(2);
 });
 
 async function main() {
-  if (values.spec === undefined || values.clouds === undefined || (values.image ?? values.guest) === undefined) {
-    console.error(USAGE);
-    return 2;
+  if (values.help) {
+    console.log(USAGE);
+    return 0;
   }
   const spec = parse(readFileSync(values.spec, 'utf8'));
   const cloud = cloudOf(parse(readFileSync(values.clouds, 'utf8')), values.cloud);
@@ -59,7 +54,7 @@ async function main() {
   const chroot = new Chroot({ work, netns: values.netns });
   try {
     layFiles(work, { spec, cloud });
-    return await runSmoke(chroot, { cloud, dashboard: spec.services?.horizon !== false });
+    return await runTests(chroot, configure(chroot, { cloud, dashboard: spec.services?.horizon !== false }));
   } finally {
     if (values.keep) console.log(`left in the cloud and in ${work}; remove them with: cloud.py remove`);
     else tidy(chroot);
@@ -83,9 +78,8 @@ function layFiles(work, { spec, cloud }) {
   secret('clouds.yaml', stringify(cloudsInside(cloud)));
   if (cloud.cacert !== undefined) copyFileSync(cloud.cacert, join(work, 'ca.crt'));
   writeFileSync(join(work, 'hosts'), hostsText(spec));
-  copyFileSync(join(HERE, 'cloud.py'), join(work, 'cloud.py'));
-  copyFileSync(join(HERE, 'exclude.txt'), join(work, 'exclude.txt'));
-  const wanted = { image: values.image, external: externalOf(spec) };
+  for (const program of ['cloud.py', 'runner.py']) copyFileSync(join(HERE, program), join(work, program));
+  const wanted = { image: values.image, memory: Number(values.memory), external: externalOf(spec) };
   if (values.guest !== undefined) {
     if (!existsSync(values.guest)) throw new Error(`there is no ${values.guest}`);
     copyFileSync(values.guest, join(work, 'guest'));
@@ -95,49 +89,61 @@ function layFiles(work, { spec, cloud }) {
   writeFileSync(join(work, 'wanted.json'), JSON.stringify(wanted));
 }
 
-async function runSmoke(chroot, { cloud, dashboard }) {
+function configure(chroot, { cloud, dashboard }) {
   const found = JSON.parse(chroot.output(['python3', 'cloud.py', 'prepare', 'wanted.json']));
-  chroot.output(['tempest', 'init', 'workspace']);
   const conf = iniText(tempestConf({ cloud, found, guestUser: values.user, dashboard }));
-  writeFileSync(join(chroot.work, 'workspace/etc/tempest.conf'), conf, { mode: 0o600 });
+  writeFileSync(join(chroot.work, 'tempest.conf'), conf, { mode: 0o600 });
   // The tests of the dashboard know no setting for the authority of its certificate.
   const trust = cloud.cacert === undefined ? [] : ['SSL_CERT_FILE=/srv/work/ca.crt'];
-  const tempest = ['env', '--chdir=/srv/work/workspace', ...trust, 'tempest', 'run'];
-  const wanted = new RegExp(values.only ?? '');
-  const all = listed(chroot.output([...tempest, '--smoke', '--list-tests'])).filter((test) => wanted.test(test));
-  const smoke = ofCloud(all, found.services);
-  // An empty list would mean: every test there is.
-  if (smoke.length === 0) throw new Error(`no test of the smoke set matches ${values.only}`);
-  console.log(`${smoke.length} tests in the smoke set, ${found.computes} compute hosts`);
-  if (smoke.length < all.length) {
-    console.log(`${all.length - smoke.length} more are of an object store, which this cloud has not`);
-  }
-  const results = [];
-  writeFileSync(join(chroot.work, 'include.txt'), all.map((test) => `${exactly(test)}\n`).join(''));
-  const lists = ['--include-list', '/srv/work/include.txt', '--exclude-list', '/srv/work/exclude.txt'];
-  const argv = [...lists, '--concurrency', values.concurrency];
-  await chroot.lines([...tempest, ...argv], (line) => {
-    console.log(line);
-    const result = resultOf(line);
-    if (result !== undefined) results.push(result);
-  });
-  return report(verdict(smoke, results));
+  const env = ['env', 'TEMPEST_CONFIG_DIR=/srv/work', `OS_TEST_TIMEOUT=${TEST_TIMEOUT}`, ...trust];
+  return { services: found.services, runner: [...env, 'python3', '-Wignore', 'runner.py'] };
 }
 
-/** Not also the tests whose names begin with it; tags in brackets may follow. */
-function exactly(test) {
-  return `${test.replaceAll('.', '\\.')}(\\[|$)`;
-}
-
-function report(said) {
-  for (const { test, reason } of said.skipped) console.log(`skipped ${test}: ${reason}`);
-  for (const test of said.notRun) console.log(`not run ${test}`);
-  for (const test of said.failed) console.log(`failed ${test}`);
-  const percent = (share) => `${(100 * share).toFixed(1)} %`;
-  console.log(
-    `run ${said.run} of ${said.listed} (${percent(said.share)}, at least ${percent(LEAST_SHARE)} wanted): ${said.passed} passed, ${said.failed.length} failed; ${said.skipped.length} lines of skipped tests`,
+async function runTests(chroot, { services, runner }) {
+  const inSets = listed(chroot.output([...runner, 'list']), values.sets);
+  const tests = ofCloud(inSets, services).filter((test) => values.only.test(test));
+  if (tests.length === 0) throw new Error(`no test of ${values.set} matches ${values.only}`);
+  const exclusions = ['exclude.txt', ...(values.labGuest ? ['exclude-lab-guest.txt'] : [])].flatMap((name) =>
+    exclusionsIn(readFileSync(join(HERE, name), 'utf8'), join(HERE, name)),
   );
-  return said.ok ? 0 : 1;
+  const file = values.results ?? join(chroot.work, 'results.jsonl');
+  // Ends a line that a killed run cut off. Tracebacks may hold tokens.
+  appendFileSync(file, '\n', { mode: 0o600 });
+  const soFar = () => outcomes(tests, resultsIn(readFileSync(file, 'utf8')), exclusions);
+  const classes = queueOf(soFar(), values['retry-failed']);
+  const total = classes.flat().length;
+  console.log(`${tests.length} tests, ${total} to run; log: ${join(chroot.work, 'log/tempest.log')}`);
+  if (total === 0) return report(soFar());
+  const seconds = values.minutes === undefined ? null : values.minutes * 60;
+  writeFileSync(
+    join(chroot.work, 'queue.json'),
+    JSON.stringify({ classes, concurrency: Number(values.concurrency), seconds }),
+  );
+  let done = 0;
+  const status = await chroot.lines([...runner, 'run', 'queue.json'], (line) => {
+    for (const { test, result, reason } of resultsIn(line)) {
+      appendFileSync(file, `${line}\n`);
+      console.log(`[${++done}/${total}] ${result} ${test}`);
+      if (result === 'failed') console.log(reason.trim().replaceAll(/^/gm, '    '));
+    }
+  });
+  const verdict = report(soFar());
+  if (status !== 0) throw new Error(`runner.py ended with ${status}`);
+  return verdict;
+}
+
+function report(all) {
+  for (const kind of ['skipped', 'excluded', 'not run', 'failed'])
+    for (const { test, reason } of all.filter(({ result }) => result === kind))
+      console.log(`${kind} ${test}${kind === 'failed' || reason === '' ? '' : `: ${reason}`}`);
+  const summary = (some) =>
+    Object.entries(counts(some))
+      .map(([kind, count]) => `${count} ${kind}`)
+      .join(', ');
+  for (const set of new Set(all.map(({ test }) => setOf(test))))
+    console.log(`${set.padEnd(9)} ${summary(all.filter(({ test }) => setOf(test) === set))}`);
+  console.log(`${all.length} tests: ${summary(all)}`);
+  return exitCode(all, values.set === 'smoke' ? LEAST_SHARE : 0);
 }
 
 const code = await main();

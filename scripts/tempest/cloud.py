@@ -1,4 +1,4 @@
-"""What Tempest needs of a cloud and takes away again: an image, two flavors, an external network.
+"""What Tempest needs of a cloud and takes away again: two images, two flavors, an external network.
 
     cloud.py prepare WANTED.json    prints what tempest.conf names, as JSON; what is missing is made
     cloud.py remove                 removes everything that prepare made, also after a run that was cut
@@ -18,11 +18,16 @@ PREFIX = "hastack-tempest-"
 def prepare(cloud, wanted):
     extensions = [extension.alias for extension in cloud.network.extensions()]
     computes = [service for service in cloud.compute.services(binary="nova-compute") if service.state == "up"]
-    image = find_or_upload_image(cloud, wanted)
+    image = find_or_upload_image(cloud, wanted, "image")
+    sizes = (wanted["memory"], wanted["memory"] + 64)
     network = find_or_make_network(cloud, wanted)
     return {
         "image": image.id,
-        "flavors": [make_flavor(cloud, name, memory) for name, memory in (("small", 128), ("large", 192))],
+        "otherImage": find_or_upload_image(cloud, wanted, "other-image").id,
+        "imageFile": wanted.get("imageFile"),
+        "imageFormat": wanted.get("imageFormat"),
+        "flavors": [make_flavor(cloud, f"{memory}m", memory) for memory in sizes],
+        "volumes": volume_features(cloud),
         "network": {"id": network.id, "name": network.name},
         "extensions": extensions,
         "computes": len(computes),
@@ -30,13 +35,27 @@ def prepare(cloud, wanted):
     }
 
 
-def find_or_upload_image(cloud, wanted):
+def volume_features(cloud: openstack.connection.Connection) -> dict[str, object]:
+    if not cloud.has_service("block-storage"):
+        return {}
+    pools = [pool.capabilities for pool in cloud.block_storage.backend_pools()]
+    if not pools:
+        raise SystemExit("Cinder reports no storage pool: is cinder-volume running?")
+    services = cloud.block_storage.get("/os-services").json()["services"]
+    return {
+        "protocol": pools[0]["storage_protocol"],
+        "vendor": pools[0]["vendor_name"],
+        "backup": any(service["binary"] == "cinder-backup" for service in services),
+    }
+
+
+def find_or_upload_image(cloud, wanted, suffix):
     if wanted.get("image"):
         found = cloud.image.find_image(wanted["image"])
         if found is None:
             raise SystemExit(f"the cloud has no image {wanted['image']}")
         return found
-    name = PREFIX + "image"
+    name = PREFIX + suffix
     return cloud.image.find_image(name) or cloud.create_image(
         name,
         filename=wanted["imageFile"],
@@ -59,7 +78,7 @@ def find_or_make_network(cloud, wanted):
         return network
     external = wanted.get("external")
     if not external:
-        raise SystemExit("the cloud has no external network, and the spec has no network of zone edge with floating addresses")
+        raise SystemExit("the cloud has no external network, and the spec has no edge network with floating IPs")
     network = cloud.network.create_network(
         name=PREFIX + "external",
         is_router_external=True,

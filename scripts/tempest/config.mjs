@@ -39,11 +39,45 @@ export function tempestConf({ cloud, found, guestUser, dashboard }) {
     },
     dashboard: { dashboard_url: `https://${new URL(cloud.auth.auth_url).hostname}/` },
     ...computing(found),
+    ...storage(found),
     network: { public_network_id: found.network.id, floating_network_name: found.network.name },
-    'network-feature-enabled': { api_extensions: found.extensions.join(','), ipv6: true },
-    validation: { run_validation: true, image_ssh_user: guestUser, connect_method: 'floating', ssh_timeout: 300 },
-    volume: { catalog_type: 'volumev3', build_timeout: 600 },
-    'volume-feature-enabled': { backup: false },
+    'network-feature-enabled': {
+      api_extensions: found.extensions.join(','),
+      ipv6: true,
+      ipv6_subnet_attributes: true,
+      port_security: found.extensions.includes('port-security'),
+    },
+    validation: {
+      run_validation: true,
+      image_ssh_user: guestUser,
+      image_alt_ssh_user: guestUser,
+      connect_method: 'floating',
+      ssh_timeout: 300,
+    },
+    // Debian keeps /tmp in memory.
+    scenario: {
+      img_file: found.imageFile ?? undefined,
+      img_disk_format: found.imageFormat ?? undefined,
+      target_dir: '/var/tmp',
+    },
+  };
+}
+
+function storage({ volumes: { protocol, vendor, backup = false } }) {
+  const ceph = protocol === 'ceph';
+  return {
+    // The default URLs are on the internet.
+    image: { http_image: '', http_qcow2_image: '', build_timeout: 600 },
+    volume: {
+      catalog_type: 'volumev3',
+      build_timeout: 600,
+      build_interval: 2,
+      max_microversion: 'latest',
+      storage_protocol: protocol,
+      vendor_name: vendor,
+      backup_driver: ceph ? 'ceph' : 'posix',
+    },
+    'volume-feature-enabled': { backup, extend_attached_volume: ceph },
   };
 }
 
@@ -68,24 +102,34 @@ function logIn({ auth, region_name: region, cacert }) {
   };
 }
 
-function computing({ image, flavors, computes }) {
+function computing({ image, otherImage, flavors, computes }) {
   const several = computes > 1;
   return {
     compute: {
       image_ref: image,
-      image_ref_alt: image,
+      image_ref_alt: otherImage,
       flavor_ref: flavors[0],
       flavor_ref_alt: flavors[1],
       min_compute_nodes: Math.max(1, computes),
       // Seconds: guests may be emulated.
       build_timeout: 600,
+      build_interval: 2,
+      max_microversion: 'latest',
     },
+    placement: { max_microversion: 'latest' },
     'compute-feature-enabled': {
       live_migration: several,
       block_migration_for_live_migration: false,
       cold_migration: several,
       resize: several,
+      volume_backed_live_migration: several,
+      shelve: true,
+      shelve_migrate: several,
+      rescue: true,
+      stable_rescue: true,
       vnc_console: true,
+      // There is no key manager.
+      attach_encrypted_volume: false,
     },
   };
 }

@@ -1,60 +1,85 @@
-// What a run of Tempest says, line by line, and whether that is enough. Pure.
-// A class that is skipped as a whole prints one line for many tests, so tests that were not run are counted from the
-// list of the smoke set and not from what was printed.
+// Which tests of Tempest are run, and what their results add up to. Pure.
 
-/** Share of the smoke set that must have been run. */
+/** Share of the smoke set that must have been run. The other sets skip many tests of features that a cloud lacks. */
 export const LEAST_SHARE = 0.95;
 
-const RESULT = /^\{\d+\} (\S+?)(?:\[[^\]]*\])? \[[\d.]+s\] \.\.\. (ok|FAILED|SKIPPED)(?:: (.*))?$/;
-const SKIPPED_CLASS = /^\{\d+\} setUpClass \((\S+)\)(?: \[[\d.]+s\])? \.\.\. SKIPPED(?:: (.*))?$/;
-const FAILED_CLASS = /^\{\d+\} ((?:setUp|tearDown)Class \(\S+\))(?: \[[\d.]+s\])? \.\.\. FAILED$/;
+/** In the order in which `--set all` runs them. */
+export const SETS = ['compute', 'volume', 'image', 'network', 'identity', 'scenario'];
 
-/** `{ test, result, reason }`, or undefined for a line that tells no result. */
-export function resultOf(line) {
-  const failed = FAILED_CLASS.exec(line);
-  if (failed !== null) return { test: failed[1], result: 'failed' };
-  const skipped = SKIPPED_CLASS.exec(line);
-  if (skipped !== null) return { test: skipped[1], result: 'skipped', reason: skipped[2] ?? '' };
-  const match = RESULT.exec(line);
-  if (match === null) return undefined;
-  const [, test, said, reason] = match;
-  if (said === 'SKIPPED') return { test, result: 'skipped', reason: reason ?? '' };
-  return { test, result: said === 'ok' ? 'passed' : 'failed' };
+export function setOf(test) {
+  return /^tempest\.(?:serial_tests\.)?(?:api\.)?(\w+)/.exec(test)?.[1];
 }
 
-/** Test ids of `tempest run --list-tests`: what looks like one, without attributes. */
-export function listed(output) {
-  const ids = output
-    .split('\n')
-    .map((line) => line.trim().replace(/\[[^\]]*\]$/, ''))
-    .filter((line) => /^tempest\.(api|scenario)\.[\w.]+\.test_\w+$/.test(line));
-  return [...new Set(ids)];
+/** Test ids of these sets, in their order and without attributes, from the output of `runner.py list`. */
+export function listed(output, sets) {
+  const all = output.split('\n').flatMap((line) => {
+    const [, test, attributes = ''] = /^(tempest\.[\w.]+\.test\w*)(?:\[(.*)\])?$/.exec(line.trim()) ?? [];
+    return test === undefined ? [] : [{ test, smoke: attributes.split(',').includes('smoke') }];
+  });
+  const chosen = sets.flatMap((set) =>
+    all.filter(({ test, smoke }) => (set === 'smoke' ? smoke : setOf(test) === set)),
+  );
+  return [...new Set(chosen.map(({ test }) => test))];
 }
 
 /** Without the tests of an object store where the cloud has none; `services`: types of the catalog. */
 export function ofCloud(tests, services) {
-  return services.includes('object-store')
-    ? tests
-    : tests.filter((test) => !test.startsWith('tempest.api.object_storage.'));
+  return services.includes('object-store') ? tests : tests.filter((test) => setOf(test) !== 'object_storage');
 }
 
-/** `listedTests`: the whole smoke set, before the exclude list. */
-export function verdict(listedTests, results) {
-  const of = (wanted) => results.filter(({ result }) => result === wanted);
-  const smoke = new Set(listedTests);
-  const ran = new Set(
-    results.filter(({ test, result }) => result !== 'skipped' && smoke.has(test)).map(({ test }) => test),
-  );
-  const failed = of('failed').map(({ test }) => test);
-  const share = smoke.size === 0 ? 0 : ran.size / smoke.size;
-  return {
-    listed: smoke.size,
-    run: ran.size,
-    passed: of('passed').length,
-    failed,
-    skipped: of('skipped').map(({ test, reason }) => ({ test, reason })),
-    notRun: [...smoke].filter((test) => !ran.has(test)),
-    share,
-    ok: failed.length === 0 && share >= LEAST_SHARE,
-  };
+/** Paragraphs of a reason in comments, followed by regular expressions. */
+export function exclusionsIn(text, file) {
+  let reason = '';
+  return text.split('\n').flatMap((line, index) => {
+    if (line.trim() === '') reason = '';
+    else if (line.startsWith('#')) reason += line.slice(1);
+    else if (reason.trim() === '') throw new Error(`${file}:${index + 1}: no reason; add a comment above this line`);
+    else return [{ pattern: new RegExp(line.trim()), reason: reason.trim() }];
+    return [];
+  });
+}
+
+/** Lines of JSON. A line that a killed run cut off is ignored, so its test runs again. */
+export function resultsIn(text) {
+  return text.split('\n').flatMap((line) => {
+    try {
+      return line.startsWith('{"test"') ? [JSON.parse(line)] : [];
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** One `{ test, result, reason }` per test: `excluded`, else its latest result, else `not run`. */
+export function outcomes(tests, results, exclusions) {
+  const latest = new Map(results.map((each) => [each.test, each]));
+  return tests.map((test) => {
+    const reason = exclusions.find(({ pattern }) => pattern.test(test))?.reason;
+    if (reason !== undefined) return { test, result: 'excluded', reason };
+    return latest.get(test) ?? { test, result: 'not run', reason: '' };
+  });
+}
+
+/** The tests still to run, by class. */
+export function queueOf(all, retryFailed) {
+  const classes = new Map();
+  for (const { test, result } of all) {
+    if (result !== 'not run' && !(retryFailed && result === 'failed')) continue;
+    const name = test.slice(0, test.lastIndexOf('.'));
+    classes.set(name, [...(classes.get(name) ?? []), test]);
+  }
+  return [...classes.values()];
+}
+
+export function counts(all) {
+  const kinds = ['passed', 'failed', 'skipped', 'excluded', 'not run'];
+  return Object.fromEntries(kinds.map((kind) => [kind, all.filter(({ result }) => result === kind).length]));
+}
+
+/** 1: a test failed or too few passed. 3: none failed, and some are still to run. */
+export function exitCode(all, leastShare) {
+  const { passed, failed, 'not run': notRun } = counts(all);
+  if (failed > 0) return 1;
+  if (notRun > 0) return 3;
+  return passed > 0 && passed / all.length >= leastShare ? 0 : 1;
 }
