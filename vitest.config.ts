@@ -28,6 +28,7 @@ export default defineConfig({
           name: 'real',
           server,
           include: ['test/real/**/*.test.ts'],
+          globalSetup: ['test/real/support/twins-setup.ts'],
           testTimeout: 900_000,
           hookTimeout: 900_000,
           teardownTimeout: 300_000,

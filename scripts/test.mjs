@@ -1,20 +1,30 @@
-// npm test: set-up, check, unit tests, the lab and ssh for real, one real rehearsal with four drills; under an hour.
-// npm run test:full: everything once, also what takes hours. Every part runs, also after one failed, and the last line
-// sums them up: `N passed, N failed`. A part that cannot run counts as failed.
+// npm test: set-up, static checks, unit tests, a few real tests, a rehearsal with four drills, and a small cloud in use.
+// npm run test:full: every test once, on the twins it needs; takes hours. Every part runs, also after one failed, and the
+// last line sums them up: `N passed, N failed`, and `, N skipped` if any were. A part that cannot run counts as failed.
+// HASTACK_TWINS=SPEC uses running twins for the cloud tests; HASTACK_KEEP_TWINS=1 leaves new ones running.
 //   node scripts/test.mjs                   what `npm test` runs
 //   node scripts/test.mjs --full            everything
 //   node scripts/test.mjs unit rehearsal    only these
-import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 
 const MINUTE = 60_000;
 const directory = mkdtempSync(join(tmpdir(), 'hastack-test-'));
+// Not below /tmp, which may be a tmpfs: the disks of twins are created here.
+const labs = mkdtempSync('/var/tmp/hastack-test-');
 const bin = (name) => join('node_modules', '.bin', name);
 
-/** report: counts single tests instead of the part as one. */
+const TWINS = Object.entries(JSON.parse(readFileSync('test/real/specs/twins.json', 'utf8')));
+const QUICK = ['install', 'lab', 'lab-yielding', 'openssh', 'way-in', 'alert-rules', 'firing-alerts', 'console-page'];
+const CLOUDS = ['small-cloud', 'three-servers', ...TWINS.flatMap(([, { tests }]) => tests)];
+const OTHERS = readdirSync('test/real')
+  .flatMap((file) => /^(.+)\.test\.ts$/.exec(file)?.[1] ?? [])
+  .filter((name) => !QUICK.includes(name) && !CLOUDS.includes(name));
+
+/** report: the file from which single tests are counted, instead of the part as one. full: not in `npm test`. */
 const PARTS = [
   { name: 'setup', command: ['sh', 'scripts/setup.sh'], minutes: 15 },
   // Installs the npm packages, which the parts below need, and builds.
@@ -22,34 +32,57 @@ const PARTS = [
   { name: 'gen:check', command: ['node', 'scripts/gen.mjs', '--check'], minutes: 1 },
   { name: 'typecheck', command: ['npm', 'run', '--silent', 'typecheck'], minutes: 5 },
   { name: 'lint', command: ['npm', 'run', '--silent', 'lint'], minutes: 5 },
+  { name: 'programs', command: ['npm', 'run', '--silent', 'lint:programs'], minutes: 5 },
   { name: 'format', command: ['npm', 'run', '--silent', 'format:check'], minutes: 5 },
   { name: 'unused', command: ['npm', 'run', '--silent', 'unused'], minutes: 5 },
-  { name: 'unit', command: vitest('unit'), minutes: 20, report: true },
+  { ...vitest('unit', ['--project', 'unit']), minutes: 30 },
   { name: 'build', command: ['npm', 'run', '--silent', 'build'], minutes: 5 },
-  {
-    name: 'real',
-    command: vitest(
-      'real',
-      ['install', 'lab', 'lab-yielding', 'openssh', 'way-in'].map((name) => `test/real/${name}.test.ts`),
-    ),
-    minutes: 20,
-    report: true,
-  },
-  { name: 'real-all', command: vitest('real'), minutes: 180, report: true, full: true },
+  { ...real('real', QUICK), minutes: 30 },
   { name: 'rehearsal', command: ['./hastack', 'rehearse', 'examples/three-controllers.yaml'], minutes: 25 },
+  { ...real('cloud', ['small-cloud']), minutes: 90 },
+  { ...real('three-servers', ['three-servers']), minutes: 240, full: true },
+  ...TWINS.map(([name, { tests }]) => ({
+    ...real(name, tests),
+    env: { HASTACK_DEPLOY: name },
+    minutes: 240,
+    full: true,
+  })),
+  { ...real('real-all', OTHERS), minutes: 480, full: true },
 ];
 
-function vitest(project, files = []) {
-  const alone = project === 'real' ? ['--no-file-parallelism'] : [];
-  const reports = ['--reporter=default', '--reporter=json', `--outputFile.json=${join(directory, `${project}.json`)}`];
-  return [bin('vitest'), 'run', '--project', project, ...alone, ...reports, ...files];
+function vitest(name, words) {
+  const report = join(directory, `${name}.json`);
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  return { name, report, command: [bin('vitest'), 'run', ...reporters, ...words] };
+}
+
+function real(name, tests) {
+  const files = tests.map((test) => `test/real/${test}.test.ts`);
+  return vitest(name, ['--project', 'real', '--no-file-parallelism', ...files]);
+}
+
+/** Removes the twins of a cloud test that was stopped before it could. */
+function removeTwins() {
+  if (process.env.HASTACK_KEEP_TWINS === '1') return;
+  for (const name of readdirSync(labs)) {
+    const { status } = spawnSync('./hastack', ['lab', 'down', join(labs, name, 'cluster.yaml')], { stdio: 'inherit' });
+    if (status === 0) rmSync(join(labs, name), { recursive: true });
+  }
+}
+
+function summary({ passed, failed, skipped = 0 }) {
+  return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 }
 
 /** Exit status of a command; undefined when it could not be started or its time was up. Output goes through. */
-function run(command, minutes) {
+function run({ command, minutes, env }) {
   return new Promise((resolve) => {
     // A group of its own: when the time is up, everything the part started ends with it.
-    const child = spawn(command[0], command.slice(1), { stdio: ['ignore', 'inherit', 'inherit'], detached: true });
+    const child = spawn(command[0], command.slice(1), {
+      stdio: ['ignore', 'inherit', 'inherit'],
+      detached: true,
+      env: { ...process.env, HASTACK_TEST_LABS: labs, ...env },
+    });
     current = child;
     const end = (signal) => {
       try {
@@ -80,13 +113,20 @@ function countOf(part, status) {
   const asOne = { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1 };
   if (!part.report) return asOne;
   try {
-    const { numPassedTests, numFailedTests } = JSON.parse(readFileSync(join(directory, `${part.name}.json`), 'utf8'));
-    if (numPassedTests + numFailedTests === 0) return { passed: 0, failed: 1 };
-    return { passed: numPassedTests, failed: status === 0 ? numFailedTests : Math.max(1, numFailedTests) };
+    const report = JSON.parse(readFileSync(part.report, 'utf8'));
+    const { numPassedTests: passed, numFailedTests: failed, numTotalTests: all } = report;
+    const broke = status !== 0 || passed === 0;
+    return { passed, failed: broke ? Math.max(1, failed) : failed, skipped: all - passed - failed };
   } catch {
     return { passed: 0, failed: 1 };
   }
 }
+
+process.on('exit', () => {
+  removeTwins();
+  rmSync(directory, { recursive: true, force: true });
+  if (readdirSync(labs).length === 0) rmSync(labs, { recursive: true });
+});
 
 let current;
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
@@ -103,19 +143,19 @@ if (unknown.length > 0) {
   console.error(`no such part: ${unknown.join(', ')}; there are ${PARTS.map((part) => part.name).join(', ')}`);
   process.exit(2);
 }
-const total = { passed: 0, failed: 0 };
+const total = { passed: 0, failed: 0, skipped: 0 };
 const lines = [];
-// All real tests contain the few that `npm test` runs.
-const chosen = PARTS.filter(({ name, full: only }) => (full ? name !== 'real' : only !== true));
+const chosen = PARTS.filter((part) => full || part.full !== true);
 for (const part of wanted.length === 0 ? chosen : PARTS.filter(({ name }) => wanted.includes(name))) {
   console.log(`\n== ${part.name}`);
   const started = performance.now();
-  const count = countOf(part, await run(part.command, part.minutes));
+  const count = countOf(part, await run(part));
+  removeTwins();
   const seconds = ((performance.now() - started) / 1000).toFixed(1);
   total.passed += count.passed;
   total.failed += count.failed;
-  lines.push(`${part.name.padEnd(10)} ${count.passed} passed, ${count.failed} failed, ${seconds} s`);
+  total.skipped += count.skipped ?? 0;
+  lines.push(`${part.name.padEnd(13)} ${summary(count)}, ${seconds} s`);
 }
-rmSync(directory, { recursive: true, force: true });
-console.log(`\n${lines.join('\n')}\n\n${total.passed} passed, ${total.failed} failed`);
+console.log(`\n${lines.join('\n')}\n\n${summary(total)}`);
 process.exitCode = total.failed === 0 ? 0 : 1;

@@ -1,7 +1,7 @@
 // Instances of a spec on a network without SNAT, in a whole cloud on twins: their data are in a new one after `instance rescue`,
 // and they are reached by their own addresses, also when the gateway's host is off. Switches a compute host and a gateway off, and
-// on again at the end. On twins that are up and deployed to, whose cloud has no external network yet:
-//   HASTACK_TWINS=examples/five-servers.yaml npm run real -- test/real/cloud-instances.test.ts
+// on again at the end. It needs the edge network `external` for itself:
+//   HASTACK_DEPLOY=five-servers npm run real -- test/real/cloud-instances.test.ts
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cut, healFaults } from '../../src/lab/faults.ts';
@@ -15,6 +15,9 @@ import { type GuestAccess, guestAccess } from '../../src/remote/guest-ssh.ts';
 import { type Item, list } from './support/cloud-contents.ts';
 import { MINUTES, run, say } from './support/lab-tools.ts';
 import { NOTHING, TWINS, type TwinCloud, soon, twinCloud } from './support/twin-cloud.ts';
+import { withResidentTenant } from './support/tenant/hooks.ts';
+
+withResidentTenant({ mayReboot: true });
 
 const OPEN = '192.168.11.0/24';
 

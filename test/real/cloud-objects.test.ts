@@ -1,7 +1,6 @@
 // What a spec says of projects, networks and images, in the real services of a whole cloud on twins: made once, exported and made
-// again, mended after changes by hand, beside what users made. On twins that are up and deployed to, whose cloud has no
-// external network yet:
-//   HASTACK_TWINS=examples/five-servers.yaml npm run real -- test/real/cloud-objects.test.ts
+// again, mended after changes by hand, beside what users made. It needs the edge network `external` for itself:
+//   HASTACK_DEPLOY=five-servers npm run real -- test/real/cloud-objects.test.ts
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -13,6 +12,9 @@ import { send } from '../../src/operations/cloud/maker.ts';
 import { comparable, contentsOf, list, named } from './support/cloud-contents.ts';
 import { MINUTES, run, say } from './support/lab-tools.ts';
 import { NOTHING, TWINS, type TwinCloud, twinCloud } from './support/twin-cloud.ts';
+import { withResidentTenant } from './support/tenant/hooks.ts';
+
+withResidentTenant();
 
 const CLOUD = `
 domains: [proof, proof-spare]

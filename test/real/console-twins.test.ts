@@ -18,6 +18,9 @@ import { MINUTES, run, say } from './support/lab-tools.ts';
 import { SPEC, on } from './support/running-twins.ts';
 import { NOTHING, TWINS, soon, twinCloud } from './support/twin-cloud.ts';
 import type { TwinCloud } from './support/twin-cloud.ts';
+import { withResidentTenant } from './support/tenant/hooks.ts';
+
+withResidentTenant();
 
 const HASTACK = resolve(import.meta.dirname, '../../hastack');
 const CONTROLLERS = ['ctl1', 'ctl2', 'ctl3'];
@@ -202,7 +205,7 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
       // The 30 days of ctl1 were read before, and are kept for some minutes.
       await hands.press('ctl3');
       await hands.until(says('Prometheus does not answer'));
-      expect(await listInstances(twins.admin)).toEqual([]);
+      expect((await listInstances(twins.admin)).map(({ name }) => name)).toContain('from-image');
     } finally {
       await all('start');
     }

@@ -15,6 +15,9 @@ import { openSecrets } from '../../src/store/secrets.ts';
 import { openStateDirectory } from '../../src/store/state-directory.ts';
 import { Deployment } from './support/deployment.ts';
 import { MINUTES, say } from './support/lab-tools.ts';
+import { withResidentTenant } from './support/tenant/hooks.ts';
+
+withResidentTenant();
 
 const KEPT = process.env['HASTACK_TWINS'];
 /** Shorter values are found by chance. */

@@ -9,6 +9,9 @@ import type { DrillReport } from '../../src/model/drill.ts';
 import { sh } from '../../src/remote/shell.ts';
 import { MINUTES, say } from './support/lab-tools.ts';
 import { SPEC, TWINS, hastack, healthy, json, on } from './support/running-twins.ts';
+import { withResidentTenant } from './support/tenant/hooks.ts';
+
+withResidentTenant({ mayReboot: true });
 
 const AGENT = '/usr/sbin/fence_redfish';
 

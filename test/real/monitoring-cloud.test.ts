@@ -9,6 +9,9 @@ import type { Act } from './support/alert-faults.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
 import { costOver, panelsOf, prometheusAt } from './support/monitoring-looks.ts';
 import { SPEC, TWINS, hastack, on } from './support/running-twins.ts';
+import { withResidentTenant } from './support/tenant/hooks.ts';
+
+withResidentTenant();
 
 const QUIET_MINUTES = Number(process.env['HASTACK_QUIET_MINUTES'] ?? 5);
 const FIRING = 'ALERTS{alertstate="firing"}';

@@ -8,6 +8,9 @@ import { MINUTES } from './support/lab-tools.ts';
 import { prometheusAt } from './support/monitoring-looks.ts';
 import { on } from './support/running-twins.ts';
 import { NOTHING, TWINS, soon, twinCloud } from './support/twin-cloud.ts';
+import { withResidentTenant } from './support/tenant/hooks.ts';
+
+withResidentTenant();
 
 const ask = prometheusAt('10.10.10.11', on);
 const raised = async () => ask('ALERTS{alertname="NoRoom",alertstate="firing"}');

@@ -14,6 +14,9 @@ import type { Plan } from '../../src/model/resource.ts';
 import type { RecoverReport } from '../../src/operations/recover/report.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
 import { SPEC, TWINS, hastack, healthy, json, on } from './support/running-twins.ts';
+import { withResidentTenant } from './support/tenant/hooks.ts';
+
+withResidentTenant({ mayReboot: true });
 
 const REBOOT = process.env['HASTACK_REBOOT'];
 

@@ -12,7 +12,7 @@ export function curlClient(
 ): HttpClient {
   return {
     close: async () => undefined,
-    request: async ({ method, url, headers = {}, body, deadlineMs }) => {
+    request: async ({ method, url, headers = {}, body, bodyFile, deadlineMs }) => {
       const settings: readonly Setting[] = [
         ...always,
         ['noproxy', '*'],
@@ -21,6 +21,7 @@ export function curlClient(
         ['max-time', String(deadlineMs / 1000)],
         ...Object.entries({ ...headers, expect: '' }).map(([name, value]): Setting => ['header', `${name}:${value}`]),
         ...(body === undefined ? [] : [['data-raw', body] as const]),
+        ...(bodyFile === undefined ? [] : [['upload-file', bodyFile] as const]),
       ];
       const running = run(program, [...words, '-q', '-sSig', '--http1.1', '--config', '-'], { maxBuffer: 2 ** 26 });
       running.child.stdin?.end(settings.map(([name, value]) => `${name} = ${JSON.stringify(value)}\n`).join(''));

@@ -85,7 +85,7 @@ async function mustRun(words: readonly string[], cwd: string): Promise<string> {
   }
 }
 
-async function apiOf(
+export async function apiOf(
   lab: Lab,
 ): Promise<{ readonly client: HttpClient; readonly login: Login; readonly admin: Session }> {
   const credentials = join(lab.stateDir, 'credentials');

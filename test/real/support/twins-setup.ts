@@ -1,0 +1,39 @@
+// Vitest's global set-up for `npm run test:full`: HASTACK_DEPLOY=NAME deploys those twins of specs/twins.json, names
+// them in HASTACK_TWINS and removes them after the run.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseDocument, stringify } from 'yaml';
+import { ROOT, TestCloud } from './test-cloud.ts';
+
+interface Twins {
+  readonly spec: string;
+  /** Values by their dotted path in the spec. */
+  readonly set?: Readonly<Record<string, unknown>>;
+  /** The tenant takes the first edge network, which leaves the spec's own to tests that create an external network. */
+  readonly firstNetworks?: object;
+}
+
+export function specOfTwins(name: string): string {
+  const all = JSON.parse(readFileSync(join(ROOT, 'test/real/specs/twins.json'), 'utf8')) as Record<string, Twins>;
+  const twins = all[name];
+  if (twins === undefined) throw new Error(`HASTACK_DEPLOY=${name}: expected one of ${Object.keys(all).join(', ')}`);
+  const document = parseDocument(readFileSync(join(ROOT, twins.spec), 'utf8'));
+  for (const [path, value] of Object.entries(twins.set ?? {})) document.setIn(path.split('.'), value);
+  const spec = document.toJS() as { readonly networks: object };
+  return stringify({ ...spec, networks: { ...twins.firstNetworks, ...spec.networks } });
+}
+
+export async function setup(): Promise<(() => Promise<void>) | undefined> {
+  const name = process.env['HASTACK_DEPLOY'];
+  if (name === undefined || process.env['HASTACK_TWINS'] !== undefined) return undefined;
+  const cloud = await TestCloud.open(specOfTwins(name));
+  try {
+    await cloud.up();
+    await cloud.hastack('apply');
+  } catch (error) {
+    await cloud.close();
+    throw error;
+  }
+  process.env['HASTACK_TWINS'] = cloud.original;
+  return async () => cloud.close();
+}
