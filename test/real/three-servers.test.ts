@@ -39,7 +39,8 @@ describe('three servers in use', { timeout: 60 * MINUTES }, () => {
     }
   });
 
-  it('the tenant moves in', async () => moveIn(await cloud.lab()));
+  // The services of 79f3b233 sometimes lose a request to each other; a second attempt creates what is missing.
+  it('the tenant moves in', { retry: EARLIER === undefined ? 0 : 2 }, async () => moveIn(await cloud.lab()));
 
   it.runIf(EARLIER !== undefined || TWINS !== undefined)('takeover keeps all accounts and guests', async () => {
     const before = await accounts(cloud);
