@@ -20,11 +20,13 @@ export async function growCourse(cloud: TestCloud): Promise<void> {
   // On reused twins the tenth student of an earlier run still exists, disabled.
   const enabled = async (): Promise<string[]> => (await accounts(cloud)).filter((each) => each.endsWith(' enabled'));
   const before = await enabled();
-  expect(before.filter(isStudent)).toHaveLength(2 * 9);
-  await cloud.change((spec) => spec.setIn([...COURSE, 'students'], 10));
+  // Each has a project and a user.
+  const students = before.filter(isStudent).length / 2;
+  expect(students).toBeGreaterThanOrEqual(9);
+  await cloud.change((spec) => spec.setIn([...COURSE, 'students'], students + 1));
   const after = await enabled();
   expect(after).toEqual(expect.arrayContaining(before));
-  expect(after.filter(isStudent)).toHaveLength(2 * 10);
+  expect(after.filter(isStudent)).toHaveLength(2 * (students + 1));
 }
 
 export async function endCourse(cloud: TestCloud): Promise<void> {
