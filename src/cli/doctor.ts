@@ -3,6 +3,7 @@
 // beside the logs is audited too, and shown where it has to do with what happened.
 import type { AuditFinding } from '../audit/finding.ts';
 import type { DoctorReport } from '../doctor/diagnose.ts';
+import type { LiveReport } from '../doctor/live/problem.ts';
 import type { Signature } from '../doctor/signature.ts';
 import { HastackError } from '../model/error.ts';
 import type { Undecided } from '../model/finding.ts';
@@ -29,20 +30,22 @@ interface DoctorFlags {
 }
 
 export const doctorCommand = command<DoctorFlags, string[]>({
-  brief: 'Say what went wrong in logs that any service wrote, and how to mend it',
+  brief: 'Diagnose a running cluster, or the logs of any OpenStack, and say how to fix it',
   usage: '[--strict] [--format FORMAT] PATH… | SPEC [--hours N] [--lab]',
   description: [
-    'Reads log files, directories (a host’s /var/log, a directory per host) and archives (tar, zip); compressed too, of any size.',
+    'Given a spec, runs the live health checks and starts with what is broken now and the command that fixes it.',
+    'It then reads the journal and /var/log of the hosts over SSH.',
+    'Given paths, reads log files, directories (a host’s /var/log, a directory per host) and archives (tar, zip), of any size.',
     'Also what was pasted into a text file: the output of a command, some lines of a log, a whole question.',
     'In 50 lines or fewer without an incident, known lines that are otherwise only counted as noise are explained.',
     'Knows the journal (binary, text, json, export), syslog, MariaDB, RabbitMQ, HAProxy, Keepalived, Corosync, Pacemaker, DRBD,',
     'OpenStack services, OVN, Ceph. What began together on several hosts is one incident, its cause first.',
-    'An outage whose end the logs show is told as over, and counts as a warning.',
-    'Given a spec (cluster.yaml), reads the journal and /var/log of its hosts over SSH instead.',
-    'Changes nothing, needs no root. Exits 1 when an incident is critical (with --strict: also for warnings), 3 when no',
-    'host could be reached.',
+    'An outage whose end the logs show is reported as over, and counts as a warning.',
+    'Changes nothing, needs no root. Exits 1 when a live problem or an incident is critical (with --strict: also for',
+    'warnings), 3 when no host could be reached.',
   ].join('\n'),
   examples: [
+    { command: 'hastack doctor cluster.yaml', does: 'what is broken now, then the incidents of the last day' },
     { command: 'hastack doctor /var/log', does: 'looks at this host' },
     { command: 'hastack doctor dump/', does: 'a directory per host: one story over all of them' },
     { command: 'journalctl --since -2h | hastack doctor -', does: 'reads standard input' },
@@ -94,20 +97,34 @@ async function diagnosePaths(call: Call<DoctorFlags>, ...paths: readonly string[
   if (flags.explain !== undefined) return explain(call, signatures, flags.explain);
   const source = await logsOf(call, paths);
   if ('entered' in source) return source.entered;
+  const lead = await leadOf(call, source);
+  // Reading the logs takes a while, and the operator can act on this already.
+  if (flags.output === undefined) world.stdout.write(lead);
   const { report, configuration, others } = await reportOf(call, signatures, source);
-  if (source.reached?.() === 0) return 3;
-  if (report.files.length === 0) await refuseOtherTexts(paths, configuration, report);
+  if (source.health === undefined && source.reached?.() === 0) return 3;
+  if (source.health === undefined && report.files.length === 0) await refuseOtherTexts(paths, configuration, report);
   for (const path of paths.filter((each) => others.has(each) && report.files.length > 0))
     world.stderr.write(
       `not taken for a log: ${path}: its first lines have no times; to have it read as one, end its name in .log\n`,
     );
   const out = await rendered(call, report, { signatures, live: source.reached !== undefined });
   if (flags.output === undefined) world.stdout.write(out);
-  else await world.files.write(flags.output, out, { exclusive: false });
-  const fails = report.findings.some(
+  else await world.files.write(flags.output, lead + out, { exclusive: false });
+  const fails = [...(source.health?.problems ?? []), ...report.findings].some(
     ({ severity }) => severity === 'critical' || (flags.strict === true && severity === 'warning'),
   );
   return fails ? 1 : 0;
+}
+
+/** The start of the text report on a running cluster. */
+async function leadOf({ flags }: Call<DoctorFlags>, { health }: Logs): Promise<string> {
+  if (health === undefined || formatOf(flags) !== 'text') return '';
+  const { liveText } = await import('../doctor/output/live.ts');
+  return `${liveText(health, flags.verbose === true)}History, from the logs of the last ${flags.hours ?? DEFAULT_HOURS} h:\n\n`;
+}
+
+function formatOf(flags: Call<DoctorFlags>['flags']): Format {
+  return flags.json === true ? 'json' : (flags.format ?? 'text');
 }
 
 /** No log was among them. Only a few lines that resemble known messages are still answered. */
@@ -127,6 +144,9 @@ async function refuseOtherTexts(
 type Skip = (skipped: Skipped) => void;
 
 interface Logs {
+  readonly health?: LiveReport;
+  /** Why the live checks did not run. */
+  readonly unchecked?: readonly Undecided[];
   readonly open: (skip: Skip) => AsyncIterable<LogFile>;
   /** How many hosts have answered, once all was read. */
   readonly reached?: () => number;
@@ -156,7 +176,9 @@ async function hostLogsOf(call: Call<DoctorFlags>, spec: string): Promise<Logs |
   const prepared = await prepareRun(call, { spec, command: 'doctor', emit: () => undefined, withoutFiles: true });
   if ('entered' in prepared) return prepared;
   const { doctorHostsFlow } = await import('../flows/doctor-hosts.ts');
+  const { liveHealth } = await import('./doctor-live.ts');
   const { input } = prepared;
+  const health = await liveHealth(call, input, spec);
   const asked = input.limit?.length ?? input.cluster.hosts.length;
   const unread: Undecided[] = [];
   const unreachable = (host: string, error: HastackError) => {
@@ -165,6 +187,7 @@ async function hostLogsOf(call: Call<DoctorFlags>, spec: string): Promise<Logs |
   };
   const hours = call.flags.hours ?? DEFAULT_HOURS;
   return {
+    ...('missing' in health ? { unchecked: [health] } : { health }),
     open: (skip) => doctorHostsFlow(input, { hours, skip, unreachable }),
     reached: () => asked - unread.length,
     unread,
@@ -222,12 +245,12 @@ async function reportOf(call: Call<DoctorFlags>, signatures: readonly Signature[
   const report = diagnose({
     stories,
     hostOf: (path) => hostByPath.get(path),
-    undecided: [...(source.unread ?? []), ...undecided],
+    undecided: [...(source.unchecked ?? []), ...(source.unread ?? []), ...undecided],
     similar,
     configuration: await auditOf(configuration),
   });
   for (const { path } of stories) others.delete(path);
-  return { report, configuration, others };
+  return { report: { ...report, ...(source.health && { health: source.health }) }, configuration, others };
 }
 
 async function auditOf(files: readonly SourceFile[]): Promise<readonly AuditFinding[]> {
@@ -255,7 +278,7 @@ async function rendered(
   { signatures, live }: { readonly signatures: readonly Signature[]; readonly live: boolean },
 ): Promise<string> {
   const { flags, world } = call;
-  const format = flags.json === true ? 'json' : (flags.format ?? 'text');
+  const format = formatOf(flags);
   // Hosts say what theirs is.
   const zone = live ? {} : { zone: flags.zone ?? 'UTC' };
   if (format === 'text') {

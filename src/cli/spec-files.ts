@@ -28,7 +28,7 @@ export async function withSpecFiles(
   return { ...read, publicCertificate: pair };
 }
 
-async function withCephFiles(
+export async function withCephFiles(
   cluster: Cluster,
   { files }: Pick<World, 'files'>,
 ): Promise<Pick<RunInput, 'cluster' | 'cephKeys'>> {

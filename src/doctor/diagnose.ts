@@ -12,14 +12,16 @@ import { withFailedStarts } from './failed-starts.ts';
 import { HostNames } from './host-names.ts';
 import { incidentsOf } from './incidents.ts';
 import type { Incident } from './incidents.ts';
+import type { LiveReport } from './live/problem.ts';
 import { withRefusedReloads } from './reloads.ts';
 import { isShort, remarksOn } from './remarks.ts';
 import type { Remarks, RemarksInput } from './remarks.ts';
+import { withRepeats } from './repeating.ts';
 import type { FileStory } from './scan.ts';
 import { stoppedUnits } from './stopped.ts';
 import { earlier, later } from './template.ts';
 import { routerFaults } from './virtual-routers.ts';
-import { doubtedZones } from './zones.ts';
+import { doubtedZones, shiftedZone } from './zones.ts';
 import { sentence } from './sentence.ts';
 
 export interface DoctorFinding extends Finding {
@@ -56,6 +58,8 @@ export interface ReadFile {
 }
 
 export interface DoctorReport extends FindingReport, Remarks {
+  /** Only for a running cluster. */
+  readonly health?: LiveReport;
   readonly findings: readonly DoctorFinding[];
   readonly incidents: readonly Incident[];
   readonly unexplained: readonly Unknown[];
@@ -101,7 +105,7 @@ export function diagnose(input: DiagnoseInput): DoctorReport {
     (each) => !orderly(each) && !everyday(each),
   );
   const ended = withEndings(withRefusedReloads(isShort(stories) ? inAnyOrder(events) : events), history);
-  const incidents = incidentsOf(withFailedStarts(ended, history));
+  const incidents = incidentsOf(withRepeats(withFailedStarts(ended, history), history.logs));
   return {
     findings: incidents.flatMap(findingsOf),
     undecided: [
@@ -109,6 +113,7 @@ export function diagnose(input: DiagnoseInput): DoctorReport {
       ...stories.flatMap(unreadTimes),
       ...stories.filter(({ isReversed }) => isReversed).map(reversed),
       ...doubtedZones(stories),
+      ...stories.flatMap(shiftedZone),
       ...stoppedUnits(history, shutdowns),
       ...missingHosts(incidents, names.known),
     ],

@@ -215,3 +215,24 @@ describe('a partition of RabbitMQ', () => {
     expect(log(...lines, rabbit('01:20:00', 'accepting'))).toEqual(['started']);
   });
 });
+
+describe('an error that began with an outage', () => {
+  const outage = [
+    haproxy('01:00:00', "backend 'api' has no server available!"),
+    haproxy('01:00:20', 'Server api/ctl2 is UP, reason: Layer7 check passed'),
+  ];
+  const failures = (minutes: readonly number[]): readonly string[] =>
+    minutes.map((minute) => systemd(`01:0${minute}:30`, "backup.service: Failed with result 'exit-code'."));
+
+  it.each([[[0, 1, 2, 3, 4, 5, 6]], [[0, 3, 6]]])('is not over while it repeats (minutes %j)', (minutes) => {
+    const diagnosis = report({ 'ctl1/syslog': [...outage, ...failures(minutes), quiet('01:07:00')] });
+    expect(diagnosis.incidents.map(standing)).toEqual(['warning', 'over']);
+    expect(JSON.stringify(diagnosis.incidents[1])).not.toContain('backup.service');
+    expect(doctorText(diagnosis, { color: false, verbose: false })).toMatch(/^1\. .*\n {3}Still repeating.*backup/);
+  });
+
+  it('is over with it once it has stopped', () => {
+    const { incidents } = report({ 'ctl1/syslog': [...outage, ...failures([0, 1, 2, 3]), quiet('02:00:00')] });
+    expect(incidents.map(standing)).toEqual(['over']);
+  });
+});

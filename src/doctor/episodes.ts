@@ -39,6 +39,8 @@ export interface Episode {
   readonly groups: Readonly<Record<string, string>>[];
   /** It was critical, and is over: endings.ts. */
   readonly over?: Ending;
+  /** The same error is still being written when the logs end: repeating.ts. */
+  readonly repeating?: true;
 }
 
 export interface Ending {

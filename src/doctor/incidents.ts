@@ -49,7 +49,7 @@ export function incidentsOf(episodes: readonly Episode[]): readonly Incident[] {
   const timed = episodes.filter(({ first }) => first !== undefined).toSorted((a, b) => at(a) - at(b));
   const timeless = episodes.filter(({ first }) => first === undefined);
   const groups = [...grouped(timed), ...byHost(timeless)];
-  const incidents = groups.map(incidentOf).filter((incident) => incident !== undefined);
+  const incidents = groups.flatMap(splitIncident).filter((incident) => incident !== undefined);
   const newest = timed.reduce((most, { last = 0 }) => Math.max(most, last), 0);
   return folded(incidents)
     .toSorted((a, b) => rank(a, newest) - rank(b, newest) || mildness(a) - mildness(b) || (b.last ?? 0) - (a.last ?? 0))
@@ -79,6 +79,14 @@ function byHost(episodes: readonly Episode[]): readonly (readonly Episode[])[] {
   const hosts = new Map<string, Episode[]>();
   for (const episode of episodes) hosts.set(episode.host ?? '', [...(hosts.get(episode.host ?? '') ?? []), episode]);
   return [...hosts.values()];
+}
+
+/** An error that began with an outage and outlasts it is an incident of its own. */
+function splitIncident(story: readonly Episode[]): readonly (Incident | undefined)[] {
+  const whole = incidentOf(story);
+  const repeating = story.filter((episode) => episode.repeating === true);
+  if (whole?.over === undefined || repeating.length === 0) return [whole];
+  return [incidentOf(repeating), incidentOf(story.filter((episode) => episode.repeating !== true))];
 }
 
 function incidentOf(story: readonly Episode[]): Incident | undefined {
@@ -200,8 +208,9 @@ function mildness({ severity, story }: Incident): number {
     : 0;
 }
 
-/** Last night's outage stands before the warnings, last month's behind them. */
-function rank({ severity, over }: Incident, newest: number): number {
+/** Last night's outage stands before the warnings, last month's behind them. An error that still repeats precedes both. */
+function rank({ severity, over, story }: Incident, newest: number): number {
   const place = SEVERITIES.indexOf(severity);
+  if (severity === 'warning' && story.some((each) => each.repeating === true && !isMild(each))) return place - 0.75;
   return over === undefined ? place : place + (newest - over.time < RECENT_MS ? -0.5 : 0.5);
 }

@@ -19,6 +19,7 @@ import type { Signature } from './signature.ts';
 import { similarTo } from './similar.ts';
 import { zoneMinutes } from './times.ts';
 import { newestOf, withYears } from './years.ts';
+import { syslogOffset } from './zones.ts';
 
 const LOG_NAME =
   /(?:\.(?:log|err|out)(?:[.-][\w.-]*)?|(?:^|\/)(?:syslog|messages|kern|daemon|dmesg|journal)[^/]*|\.(?:export|journal\.txt))$/;
@@ -95,10 +96,15 @@ export class LogIntake {
     let flattener: JournalExportFlattener | undefined;
     let kept: string | undefined = '';
     let first = true;
+    let shifted = 0;
     const feed = (block: string) => {
       if (first) {
         first = false;
-        options = { ...options, times: { ...times, newest: newestOf(block, file.modified) } };
+        if (own === undefined && times.zoneMinutes === 0) shifted = syslogOffset(block);
+        options = {
+          ...options,
+          times: { zoneMinutes: times.zoneMinutes + shifted, newest: newestOf(block, file.modified) },
+        };
         flattener = journalFlattener(block);
         const log = flattener !== undefined || isLog(file, block, times);
         if (log) scan = new FileScan({ ...options, exported: flattener !== undefined });
@@ -111,7 +117,10 @@ export class LogIntake {
       if (flattener !== undefined) scan?.feed(flattener.end());
       if (scan !== undefined || !(OF_PROGRAMS.test(file.location) || CONFIGURATION.test(file.location))) this.#noteShort(file, kept); // prettier-ignore
       if (scan === undefined) this.#takeText(file, kept ?? '');
-      else this.#takeStory(file, flattener === undefined ? bestReading(scan.end(), kept ?? '', options) : scan.end());
+      else {
+        const story = flattener === undefined ? bestReading(scan.end(), kept ?? '', options) : scan.end();
+        this.#takeStory(file, shifted === 0 ? story : { ...story, shifted });
+      }
     };
     return { feed, end };
   }

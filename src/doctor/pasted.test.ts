@@ -317,11 +317,11 @@ it('what a command answered and the log below it are one incident, led by the li
   expect(incidents.map(({ cause, story }) => [cause.signature.id, story.length])).toEqual([['haproxy.cannot-bind', 2]]);
 });
 
-it('the line that leads to an explained one is not told first', () => {
+it('an unexplained line never precedes the diagnosis', () => {
   const reason = "error: Cannot access storage file '/srv/a.qcow2' (as uid:107, gid:107): Permission denied\n";
   const firstLine = (text: string) => doctorText(reportOf('/home/me/out.txt', text), { color: false, verbose: false }).split('\n')[0]; // prettier-ignore
   expect(firstLine(`error: Failed to start domain web1\n${reason}`)).toMatch(/^1\. /);
-  expect(firstLine(`error: Failed to frob\n\n${reason}`)).toMatch(/^Not explained: 1 x .*frob/);
+  expect(firstLine(`error: Failed to frob\n\n${reason}`)).toMatch(/^1\. /);
 });
 
 it('of what is not explained, that of the time of the outage is told first', () => {
@@ -331,7 +331,7 @@ it('of what is not explained, that of the time of the outage is told first', () 
     '2026-11-21 01:00:01.100 7 INFO nova.x [-] Going on',
     "2026-11-21 01:00:02.100 7 ERROR nova.x [-] ModuleNotFoundError: No module named 'os_vif'\n",
   ].join('\n');
-  expect(doctorText(reportOf('/var/log/nova.log', log), { color: false, verbose: false })).toMatch(/^Not explained: .*that night/); // prettier-ignore
+  expect(doctorText(reportOf('/var/log/nova.log', log), { color: false, verbose: false })).toMatch(/^1\. [^]*\nNot explained: .*that night/); // prettier-ignore
 });
 
 it('in a whole log an error stands before warnings, and what is only debugged is noise', () => {
@@ -372,4 +372,20 @@ it.each(['to local', 'socket', "'/run", '(2 '])('an error of a database client t
   const whole = `ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/run/mysqld/mysqld.sock' (2 "No such file or directory")\n`;
   const { findings } = reportOf('/home/me/error.txt', whole.replace(` ${word}`, `\n${word}`));
   expect(findings.map(({ rule }) => rule)).toEqual(['database.no-socket']);
+});
+
+it.each([
+  ['04:00:05', '09:00:07', ['-05:00']],
+  ['14:30:06', '09:00:07', ['+05:30']],
+  ['09:00:05', '09:00:07', []],
+  // A replayed line is no evidence of a zone.
+  ['11:07:05', '11:07:07', []],
+])('syslog at %s beside a service at 09:00:05 has its next line at %s', (clock, expected, offsets) => {
+  const log = [
+    `Nov 21 ${clock} cmp4 nova_compute[70]: 2026-11-21 09:00:05.900 2 INFO nova.x [-] Going on`,
+    `Nov 21 ${clock.slice(0, 6)}07 cmp4 kernel: eno1: NIC Link is Down\n`,
+  ];
+  const { findings, undecided } = reportOf('/var/log/messages', log.join('\n'));
+  expect(findings[0]?.evidence[0]?.time).toContain(`T${expected}`);
+  expect(undecided.map(({ missing }) => /[+-]\d\d:\d\d/.exec(missing)?.[0])).toEqual(offsets);
 });

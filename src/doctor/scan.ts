@@ -36,6 +36,8 @@ const ONLY_HEAD = /^\s*$|^=\w+ REPORT====/;
 export interface FileStory extends Times {
   readonly path: string;
   readonly lines: number;
+  /** Its offset from UTC in minutes, when that was inferred from its lines: zones.ts. */
+  readonly shifted?: number;
   /** Lines that some reader understood, of those looked at. */
   readonly understood: number;
   readonly lookedAt: number;

@@ -1,10 +1,11 @@
 // Logs without a zone beside logs that name one: taken for different zones, their events are hours apart. Pure.
 //
-// It is said, not mended: a container may well keep UTC on a host that does not.
+// That is only reported, since a container may keep UTC on a host that does not. A log is shifted only when its own
+// lines prove the offset.
 import type { FindingReport } from '../model/finding.ts';
 import type { TimeContext } from './line.ts';
 import { LineParser } from './readers/readers.ts';
-import { zoneMinutes } from './times.ts';
+import { isoInstant, yearlessInstant, zoneMinutes } from './times.ts';
 
 /** What the first time of a log says of its zone: an offset that is not UTC, or that this one was assumed. */
 export type Zone = { readonly written: string } | { readonly assumed: number } | undefined;
@@ -15,6 +16,40 @@ export function zoneOf(text: string, times: TimeContext): Zone {
   const [, hours, minutes] = /^.{0,40}\d\d:\d\d:\d\d(?:[.,]\d+)? ?([+-]\d\d):?(\d\d)/.exec(text) ?? [];
   const written = `${hours}:${minutes}`;
   return (zoneMinutes(written) ?? 0) === 0 ? undefined : { written };
+}
+
+const TWO_CLOCKS =
+  /^(\w{3}) {1,2}(\d{1,2}) (\d\d:\d\d:\d\d) \S+ \S+: (\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[.,]\d+)?(Z|[+-]\d\d:?\d\d)?/gm;
+const QUARTER_HOUR_MS = 900_000;
+/** Between a service writing a line and syslog stamping it. */
+const RELAY_MS = 5000;
+
+/** Minutes by which syslog's local time is ahead of the services' own timestamps in the same lines; 0 unless all agree. */
+export function syslogOffset(block: string): number {
+  const offsets = new Set<number>();
+  for (const [, month = '', day = '', clock = '', date = '', own = '', zone] of block.matchAll(TWO_CLOCKS)) {
+    const inner = isoInstant(date, own, { zone, times: { zoneMinutes: 0, newest: 0 } });
+    if (inner === undefined) continue;
+    const apart = (yearlessInstant(month, day, { clock, times: { zoneMinutes: 0, newest: inner } }) ?? inner) - inner;
+    const quarters = Math.round(apart / QUARTER_HOUR_MS);
+    if (quarters === 0) return 0;
+    if (Math.abs(apart - quarters * QUARTER_HOUR_MS) <= RELAY_MS) offsets.add(quarters * 15);
+  }
+  const [minutes = 0] = offsets;
+  return offsets.size === 1 && Math.abs(minutes) <= 14 * 60 ? minutes : 0;
+}
+
+export function shiftedZone({
+  path,
+  shifted = 0,
+}: {
+  readonly path: string;
+  readonly shifted?: number;
+}): FindingReport['undecided'] {
+  if (shifted === 0) return [];
+  const offset = `${shifted < 0 ? '-' : '+'}${new Date(Math.abs(shifted) * 60_000).toISOString().slice(11, 16)}`;
+  const missing = `the zone of ${path}: it was read as ${offset}, to match the services' own timestamps in its lines`;
+  return [{ rule: 'doctor.zone', missing }];
 }
 
 export function doubtedZones(

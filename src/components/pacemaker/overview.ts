@@ -34,6 +34,9 @@ export interface HostVerdict {
   readonly detail: string;
 }
 
+export const FENCING_CHECK = 'it can be fenced';
+export const RESOURCES_CHECK = 'no resource has failed';
+
 const NO_POWER = 'does not answer, and its board says that it is off';
 
 export const READ_OVERVIEW: Script = {
@@ -122,7 +125,7 @@ function verdictsOn(cluster: ClusterState, { host, state }: ClusterState['nodes'
   const verdict = (name: string, fault = ''): HostVerdict => ({ host, name, ok: fault === '', detail: fault });
   return [
     verdict('Pacemaker watches it', state === 'offline' || state === 'unclean' ? state : ''),
-    verdict('no resource has failed', failed.join('; ')),
-    ...(cluster.fences ? [verdict('it can be fenced', deviceFault(cluster, host))] : []),
+    verdict(RESOURCES_CHECK, failed.join('; ')),
+    ...(cluster.fences ? [verdict(FENCING_CHECK, deviceFault(cluster, host))] : []),
   ];
 }

@@ -9,14 +9,15 @@ import { severityOf } from '../episodes.ts';
 import type { Episode } from '../episodes.ts';
 import type { Incident } from '../incidents.ts';
 import type { Signature } from '../signature.ts';
+import { liveFinding } from './live.ts';
 
 /** The keys are a contract: see schema.ts. */
 export function jsonText(report: DoctorReport): string {
-  const { findings, undecided, unexplained, noise, files, configuration } = report;
+  const { health, findings, undecided, unexplained, noise, files, configuration } = report;
   const incidents = report.incidents.map(incidentJson);
   const similar = report.similar.map(({ id, title, meaning }) => ({ rule: id, title, meaning }));
   const remarks = { guesses: report.alike.map(eventJson), similar, harmless: report.suspected.map(eventJson) };
-  const whole = { findings, undecided, incidents, unexplained, ...remarks, noise, configuration, files };
+  const whole = { health, findings, undecided, incidents, unexplained, ...remarks, noise, configuration, files };
   return `${JSON.stringify(whole, null, 2)}\n`;
 }
 
@@ -56,7 +57,8 @@ export function sarifText(report: DoctorReport, signatures: readonly Signature[]
     remediation: [...now, `Remedy: ${remedyStatus(rest)}`].join('\n'),
     severity,
   }));
-  const results = report.findings.map((finding) => ({
+  const live = (report.health?.problems ?? []).map((problem) => ({ ...liveFinding(problem), hosts: problem.hosts }));
+  const results = [...live, ...report.findings].map((finding) => ({
     finding,
     fingerprint: sha256Hex([finding.rule, finding.at.file, ...finding.hosts].join('\0')).slice(0, 32),
   }));

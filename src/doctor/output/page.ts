@@ -8,6 +8,7 @@ import { headOf, sentence } from '../sentence.ts';
 import type { Episode } from '../episodes.ts';
 import { standing } from '../incidents.ts';
 import type { Incident } from '../incidents.ts';
+import { liveHtml, liveVerdict } from './live.ts';
 import {
   CONFIGURATION,
   GUESS,
@@ -35,13 +36,16 @@ export function htmlText(report: DoctorReport, options: Pick<TextOptions, 'zone'
     (each) => `${timeHtml(each.first)}${escapeMarkup(unknownText(each))}`,
   );
   const told = new Map<string, number>();
-  return findingsPage('What went wrong', `hastack doctor: ${summary(report, options)}`, [
+  const { health } = report;
+  const verdict = health === undefined ? '' : `${liveVerdict(health)} `;
+  return findingsPage('What went wrong', `hastack doctor: ${verdict}${summary(report, options)}`, [
+    ...(health === undefined ? [] : liveHtml(health)),
     headedList('Not decided, because these logs do not tell', undecided, MOST_UNDECIDED),
     ...report.incidents.map((incident) => incidentHtml(incident, report, told)),
     headedList(CONFIGURATION, configuration, MOST_CONFIGURATION),
+    ...report.alike.map((episode) => remarkHtml(GUESS, episode)),
     headedList('Errors that no signature explains', unexplained, MOST_UNEXPLAINED),
     ...report.suspected.map((episode) => remarkHtml(HARMLESS, episode)),
-    ...report.alike.map((episode) => remarkHtml(GUESS, episode)),
     similarHtml(report),
   ]);
 }

@@ -49,22 +49,39 @@ const unknown = {
   example: object({ at: position, text }),
 };
 const file = { path: text, lines: integer };
+const problem = {
+  rule: text,
+  severity,
+  headline: text,
+  hosts: list(text),
+  evidence: list(text),
+  steps: list(object({ command: text, does: text })),
+  effects: list(text),
+};
+const health = object({
+  cluster: text,
+  healthy: { type: 'boolean' },
+  hosts: list(text),
+  checks: integer,
+  problems: list(object({ ...problem, component: text }, Object.keys(problem))),
+});
+const ofLogs = {
+  findings: list(object({ ...finding, host: text }, Object.keys(finding))),
+  undecided: list(object({ rule: text, missing: text })),
+  incidents: list(object(incident)),
+  unexplained: list(object({ ...unknown, program: text, first: text, last: text }, Object.keys(unknown))),
+  guesses: list(event),
+  similar: list(object({ rule: text, title: text, meaning: text })),
+  harmless: list(event),
+  noise: { type: 'object', additionalProperties: integer },
+  configuration: list({ type: 'object' }),
+  files: list(object({ ...file, host: text, first: text, last: text }, Object.keys(file))),
+};
 
 export const DOCTOR_SCHEMA: unknown = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'hastack doctor --json',
-  ...object({
-    findings: list(object({ ...finding, host: text }, Object.keys(finding))),
-    undecided: list(object({ rule: text, missing: text })),
-    incidents: list(object(incident)),
-    unexplained: list(object({ ...unknown, program: text, first: text, last: text }, Object.keys(unknown))),
-    guesses: list(event),
-    similar: list(object({ rule: text, title: text, meaning: text })),
-    harmless: list(event),
-    noise: { type: 'object', additionalProperties: integer },
-    configuration: list({ type: 'object' }),
-    files: list(object({ ...file, host: text, first: text, last: text }, Object.keys(file))),
-  }),
+  ...object({ health, ...ofLogs }, Object.keys(ofLogs)),
 };
 
 function object(properties: Readonly<Record<string, unknown>>, required: readonly string[] = Object.keys(properties)) {

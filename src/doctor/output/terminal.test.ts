@@ -21,7 +21,7 @@ it('a late event of its own kind stands before the same of many hosts', () => {
 it('last words behind a known cause do not stand above it', () => {
   const cause = `2026-11-21 12:00:00 0 [ERROR] mariadbd: File './binlog.000001' not found (Errcode: 2 "No such file or directory")`;
   expect(screen(`${cause}\n2026-11-21 12:00:01 0 [ERROR] Giving up`)).toMatch(/^1\. [^]*Giving up/);
-  expect(screen(`${cause}\n2026-11-21 12:00:30 0 [ERROR] Giving up`)).toMatch(/^Not explained/);
+  expect(screen(`${cause}\n2026-11-21 12:00:30 0 [ERROR] Giving up`)).toMatch(/^1\. [^]*Giving up/);
 });
 
 it('a script of a state transfer is told at its own time, in the zone of the server', () => {

@@ -56,12 +56,14 @@ export function doctorText(report: DoctorReport, options: TextOptions): string {
   const unexplained = unexplainedLines(report, options);
   const remarks = [...report.suspected.flatMap(suspectedLines), ...report.alike.flatMap(alikeLines), ...similarLines(report)]; // prettier-ignore
   return [
-    ...(shown.length === 0 ? [] : strangestLine(report)),
     ...overview(shown.map((incident) => headline(incident, false))),
-    ...shown.map((incident) => incidentText(incident, options, told)),
+    ...shown.flatMap((incident, index) => [
+      incidentText(incident, options, told),
+      ...(index === 0 && (shown.length > 1 || report.unexplained.length > 1) ? strangestLine(report) : []),
+    ]),
     ...configurationLines(report, options),
-    // Above incidents the first of the unexplained is named already.
-    ...(shown.length === 0 ? [...unexplained, ...remarks] : [...remarks, ...unexplained]),
+    // Harmless and merely similar messages are no diagnosis.
+    ...(shown.length + report.alike.length === 0 ? [...unexplained, ...remarks] : [...remarks, ...unexplained]),
     ...noiseLines(report, options),
     ...report.undecided.map(({ rule, missing }) => `undecided (${rule}): needs ${missing}`),
     ...(hidden === 0 ? [] : [`${plural(hidden, 'incident')} of level info left out (--verbose shows them)`]),
@@ -69,7 +71,7 @@ export function doctorText(report: DoctorReport, options: TextOptions): string {
   ].join('\n');
 }
 
-/** What nobody explains may be the cause of all that is explained: it is not left for the second screen. */
+/** What nobody explains may be the cause of all that is explained: it follows the first diagnosis. */
 function strangestLine({ unexplained, incidents, isShort }: DoctorReport): readonly string[] {
   const reasons = incidents.flatMap(({ cause }) => (namesCause(cause.signature) ? cause.evidence : []));
   // `Failed to start domain`, and below it why.
@@ -144,7 +146,9 @@ function headline(incident: Incident, color: boolean): string {
   return `${id}. ${word}: ${headOf(incident)}${first === undefined ? '' : `, ${isoTime(first)}`}`;
 }
 
-export function endingLines({ over }: Incident): readonly string[] {
+export function endingLines({ over, story }: Incident): readonly string[] {
+  const repeating = story.find((episode) => episode.repeating === true);
+  if (repeating !== undefined) return [`Still repeating at the end of the logs: ${sentence(repeating)}`];
   if (over === undefined) return [];
   return [`It was critical. ${ENDINGS[over.by]} ${isoTime(over.time).slice(0, 19)}, and it has not come back.`];
 }
