@@ -2,9 +2,9 @@
 // are markup, keyboard, phone, light and dark. SCREENSHOTS=DIR keeps pictures. Left out where Chromium is not installed.
 import { join } from 'node:path';
 import process from 'node:process';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasChromium } from '../support/chromium.ts';
-import type { Chromium } from '../support/chromium.ts';
+import { DESKTOP, hasChromium, screenshot } from '../support/chromium.ts';
 import { says } from '../support/console-hands.ts';
 import { consoleWorld } from '../support/console-world.ts';
 import type { ConsoleWorld } from '../support/console-world.ts';
@@ -16,7 +16,7 @@ const MARKUP = '<img src=x onerror=document.title="broken">';
 
 describe.skipIf(!hasChromium)('the console', () => {
   let world: ConsoleWorld;
-  let page: Chromium;
+  let page: Page;
   beforeAll(async () => {
     world = await consoleWorld({ moreHosts: 0, instances: 12 });
     ({ page } = world);
@@ -36,15 +36,15 @@ describe.skipIf(!hasChromium)('the console', () => {
       ['light', 1280, 900],
       ['dark', 390, 800],
     ] as const) {
-      await page.media(scheme);
-      await page.size(width, height);
-      await page.screenshot(join(directory, `${name}-${width}-${scheme}.png`));
+      await page.emulateMedia({ colorScheme: scheme, media: 'screen' });
+      await page.setViewportSize({ width, height });
+      await screenshot(page, join(directory, `${name}-${width}-${scheme}.png`));
     }
-    await page.media('light', 'print');
-    await page.size(700, 1000);
-    await page.screenshot(join(directory, `${name}-print.png`));
-    await page.size(1280, 900);
-    await page.media('light');
+    await page.emulateMedia({ colorScheme: 'light', media: 'print' });
+    await page.setViewportSize({ width: 700, height: 1000 });
+    await screenshot(page, join(directory, `${name}-print.png`));
+    await page.setViewportSize(DESKTOP);
+    await page.emulateMedia({ colorScheme: 'light', media: 'screen' });
   }
 
   it.each(SCREENS)('%s can be read in light and dark, and fits a phone', async (screen) => {
@@ -54,16 +54,16 @@ describe.skipIf(!hasChromium)('the console', () => {
         [1280, 900],
         [390, 800],
       ] as const) {
-        await page.media(scheme);
-        await page.size(width, height);
+        await page.emulateMedia({ colorScheme: scheme, media: 'screen' });
+        await page.setViewportSize({ width, height });
         expect(await page.evaluate(LOW_CONTRAST)).toEqual([]);
         expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
         const directory = process.env['SCREENSHOTS'];
-        if (directory !== undefined) await page.screenshot(join(directory, `${screen}-${width}-${scheme}.png`));
+        if (directory !== undefined) await screenshot(page, join(directory, `${screen}-${width}-${scheme}.png`));
       }
     }
-    await page.size(1280, 900);
-    await page.media('light');
+    await page.setViewportSize(DESKTOP);
+    await page.emulateMedia({ colorScheme: 'light', media: 'screen' });
   });
 
   it('says within two seconds that a server is lost, and by itself that it is back', async () => {
@@ -87,7 +87,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await picture('alerts');
     // docs/images/console.png
     const directory = process.env['SCREENSHOTS'];
-    if (directory !== undefined) await page.screenshot(join(directory, 'console.png'), 1010);
+    if (directory !== undefined) await screenshot(page, join(directory, 'console.png'), 1010);
     hosts.alerts = [...told, { ...toldAlert('HostSilent', {}), fingerprint: 'own', annotations: { summary: MARKUP } }];
     await until(says(MARKUP));
     hosts.alerts = undefined;
@@ -105,7 +105,7 @@ describe.skipIf(!hasChromium)('the console', () => {
   it('tells the cost of a rack that is chosen with the keyboard', async () => {
     await go('safe');
     await page.evaluate(`document.querySelector('[data-element="rack/r1"]').focus()`);
-    await page.key('Enter');
+    await page.keyboard.press('Enter');
     await until(says('If rack r1 fails now'));
     const cost = `document.querySelector('.chosen')?.innerText`;
     await until(`${cost}.includes('Its instances stop until it is back')`);
@@ -125,10 +125,7 @@ describe.skipIf(!hasChromium)('the console', () => {
   });
 
   it('speaks Korean', async () => {
-    const speak = (language: string): Promise<unknown> =>
-      page.evaluate(
-        `(() => { const select = document.querySelector('.right select'); select.value = '${language}'; select.dispatchEvent(new Event('change')); })()`,
-      );
+    const speak = async (language: string): Promise<void> => world.choose('.right select', language);
     await go('servers');
     await speak('ko');
     await press('cmp2');
@@ -150,16 +147,16 @@ describe.skipIf(!hasChromium)('the console', () => {
   });
 
   it('prints without what one can press', async () => {
-    await page.media('light', 'print');
+    await page.emulateMedia({ colorScheme: 'light', media: 'print' });
     for (const screen of SCREENS) {
       await go(screen);
       const seen = `[...document.querySelectorAll('button:not(.plain), nav, select')].filter((each) => each.offsetParent !== null).length`;
       expect(await page.evaluate(seen)).toBe(0);
-      await page.media('light');
+      await page.emulateMedia({ colorScheme: 'light', media: 'screen' });
       await picture(`paper-${screen}`);
-      await page.media('light', 'print');
+      await page.emulateMedia({ colorScheme: 'light', media: 'print' });
     }
-    await page.media('light');
+    await page.emulateMedia({ colorScheme: 'light', media: 'screen' });
   });
 
   it('reboots a server when its plan was seen, and says how far it is', async () => {
@@ -274,8 +271,8 @@ describe.skipIf(!hasChromium)('the console', () => {
   });
 
   it('asks nobody but its server and throws nothing', () => {
-    const others = page.requests.filter((url) => !url.startsWith(`http://127.0.0.1:${world.console.port}/`));
+    const others = world.requests.filter((url) => !url.startsWith(`http://127.0.0.1:${world.console.port}/`));
     expect(others.filter((url) => !/^(about|data):/.test(url))).toEqual([]);
-    expect(page.errors).toEqual([]);
+    expect(world.errors).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 // The console of a large cloud in a real browser: 200 hosts and 5,000 instances, made up. Times are of this machine, with the browser
 // on it; limits are for one that is busy. Left out where Chromium is not installed.
+import type { CDPSession } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium } from '../support/chromium.ts';
-import type { Chromium } from '../support/chromium.ts';
 import { consoleWorld } from '../support/console-world.ts';
 import type { ConsoleWorld } from '../support/console-world.ts';
 
@@ -19,8 +19,8 @@ function typed(text: string): string {
 }
 
 /** Milliseconds that the page has kept a processor busy so far. */
-async function busy(page: Chromium): Promise<number> {
-  const { metrics } = await page.send('Performance.getMetrics');
+async function busy(session: CDPSession): Promise<number> {
+  const { metrics } = await session.send('Performance.getMetrics');
   const all = metrics as readonly { readonly name: string; readonly value: number }[];
   return (all.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN) * 1000;
 }
@@ -43,14 +43,15 @@ describe.skipIf(!hasChromium)('with 200 hosts and 5,000 instances', () => {
   it('instances are found while somebody types', async () => {
     const { page, go, until } = world;
     // What other programs take of this machine does not count.
-    await page.send('Performance.enable', { timeDomain: 'threadTicks' });
+    const session = await page.context().newCDPSession(page);
+    await session.send('Performance.enable', { timeDomain: 'threadTicks' });
     await go('instances');
     await until(`${ROWS} === 30`);
     const times: number[] = [];
     for (const letter of 'desktop-4997') {
-      const before = await busy(page);
+      const before = await busy(session);
       await page.evaluate(typed(`field.value + '${letter}'`));
-      times.push((await busy(page)) - before);
+      times.push((await busy(session)) - before);
     }
     expect(await page.evaluate(ROWS)).toBe(1);
     // What takes a tenth of a second is felt.

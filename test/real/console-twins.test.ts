@@ -6,12 +6,14 @@ import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { guestImage } from '../../src/lab/guest-image.ts';
 import { inLab } from '../../src/lab/namespace.ts';
 import { isOn, power } from '../../src/lab/power.ts';
 import { listInstances } from '../../src/openstack/instances.ts';
-import { Chromium } from '../support/chromium.ts';
+import { DESKTOP, PHONE, openTab, screenshot } from '../support/chromium.ts';
+import type { Tab } from '../support/chromium.ts';
 import { handsOn, says } from '../support/console-hands.ts';
 import type { Hands } from '../support/console-hands.ts';
 import { MINUTES, run, say } from './support/lab-tools.ts';
@@ -44,18 +46,19 @@ projects:
 
 let twins: TwinCloud;
 let server: ChildProcess;
-let page: Chromium;
+let tab: Tab;
+let page: Page;
 let hands: Hands;
 
 async function picture(name: string): Promise<void> {
   const directory = process.env['SCREENSHOTS'];
   if (directory === undefined) return;
-  await page.media('dark');
-  await page.size(390, 800);
-  await page.screenshot(join(directory, `${name}-phone.png`));
-  await page.media('light');
-  await page.size(1280, 900);
-  await page.screenshot(join(directory, `${name}.png`));
+  await page.emulateMedia({ colorScheme: 'dark', media: 'screen' });
+  await page.setViewportSize(PHONE);
+  await screenshot(page, join(directory, `${name}-phone.png`));
+  await page.emulateMedia({ colorScheme: 'light', media: 'screen' });
+  await page.setViewportSize(DESKTOP);
+  await screenshot(page, join(directory, `${name}.png`));
 }
 
 /** The address of its first page. */
@@ -78,14 +81,15 @@ function endServer(): void {
 describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 * MINUTES }, () => {
   beforeAll(async () => {
     twins = await twinCloud();
-    page = await Chromium.open();
+    tab = await openTab();
+    ({ page } = tab);
     hands = handsOn(page);
     await page.goto(await serve());
   }, 5 * MINUTES);
 
   afterAll(async () => {
     endServer();
-    await page.close();
+    await tab.close();
     if (!(await isOn(twins.lab, 'ctl2'))) await power(twins.lab, 'ctl2', 'on');
     await twins.close();
   }, 5 * MINUTES);
@@ -214,7 +218,7 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
   it('says that what it shows is old when the console is dead', async () => {
     endServer();
     await hands.until(says('The console has not answered since'));
-    expect(page.errors).toEqual([]);
+    expect(tab.errors).toEqual([]);
   });
 });
 

@@ -4,11 +4,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { simulateCluster } from '../../src/phases/simulate.ts';
 import { simulationHtml } from '../../src/render/simulation-html.ts';
 import { checkSpec } from '../../src/spec/check.ts';
-import { Chromium, hasChromium } from '../support/chromium.ts';
+import { DESKTOP, PHONE, hasChromium, openTab, screenshot } from '../support/chromium.ts';
+import type { Tab } from '../support/chromium.ts';
 import { LOW_CONTRAST } from '../support/contrast.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'hastack-page-'));
@@ -18,39 +20,41 @@ const SAID = `document.getElementById('failed').textContent`;
 const focus = (element: string) => `document.querySelector('[data-element="${element}"]').focus()`;
 
 describe.skipIf(!hasChromium)('the page of the failure matrix', () => {
-  let page: Chromium;
+  let tab: Tab;
+  let page: Page;
 
   beforeAll(async () => {
     const spec = readFileSync(new URL('../../examples/five-servers.yaml', import.meta.url), 'utf8');
     const { planned } = checkSpec(spec, 'cluster.yaml');
     if (planned === undefined) throw new Error('the example is invalid');
     writeFileSync(file, simulationHtml(simulateCluster(planned, { failures: 2 })));
-    page = await Chromium.open();
-    await page.goto(file);
+    tab = await openTab();
+    ({ page } = tab);
+    await page.goto(`file://${file}`);
   });
   afterAll(async () => {
-    await page?.close();
+    await tab?.close();
     rmSync(root, { recursive: true, force: true });
   });
 
   async function shot(name: string): Promise<void> {
     const directory = process.env['SCREENSHOTS'];
-    if (directory !== undefined) await page.screenshot(join(directory, `${name}.png`));
+    if (directory !== undefined) await screenshot(page, join(directory, `${name}.png`));
   }
 
   it('loads nothing but itself and throws nothing', () => {
-    expect(page.requests.filter((url) => !url.startsWith('about:'))).toEqual([`file://${file}`]);
-    expect(page.errors).toEqual([]);
+    expect(tab.requests.filter((url) => !url.startsWith('about:'))).toEqual([`file://${file}`]);
+    expect(tab.errors).toEqual([]);
   });
 
   it('fails and heals a host by keyboard, and says so', async () => {
     await page.evaluate(focus('host/ctl1'));
-    await page.key('Enter');
+    await page.keyboard.press('Enter');
     expect(await page.evaluate(SAID)).toBe('Failed: host/ctl1');
     expect(await page.evaluate(TILE('identity'))).toBe('interrupted for about 2.8 s');
     expect(await page.evaluate(`document.querySelectorAll('#why details').length`)).toBeGreaterThan(0);
     await shot('failed-host');
-    await page.key(' ');
+    await page.keyboard.press(' ');
     expect(await page.evaluate(SAID)).toBe('Nothing has failed.');
     expect(await page.evaluate(TILE('identity'))).toBe('unaffected');
   });
@@ -60,7 +64,7 @@ describe.skipIf(!hasChromium)('the page of the failure matrix', () => {
     await page.evaluate(`document.getElementById('clear').focus()`);
     const reached = new Set<unknown>();
     for (let step = 0; step < wanted + 20; step += 1) {
-      await page.key('Tab');
+      await page.keyboard.press('Tab');
       reached.add(await page.evaluate(`document.activeElement?.dataset?.element ?? ''`));
     }
     reached.delete('');
@@ -75,7 +79,7 @@ describe.skipIf(!hasChromium)('the page of the failure matrix', () => {
     await page.evaluate(`document.querySelector('[data-fail="network/data"]').click()`);
     expect(await page.evaluate(SAID)).toBe('Failed: network/data');
     await page.click('#clear');
-    await page.click('[data-element="rack/r2"]');
+    await page.click('[data-element="rack/r2"]', { position: { x: 8, y: 8 } });
     expect(await page.evaluate(SAID)).toBe('Failed: rack/r2');
     expect(await page.evaluate(`[...document.querySelectorAll('.hit')].map((e) => e.dataset.element)`)).toEqual([
       'host/ctl2',
@@ -86,21 +90,24 @@ describe.skipIf(!hasChromium)('the page of the failure matrix', () => {
 
   it('has a name for whatever can be operated, and tells what is pressed', async () => {
     await page.evaluate(focus('host/ctl1'));
-    await page.key('Enter');
-    const nodes = await page.accessible();
+    await page.keyboard.press('Enter');
+    const session = await page.context().newCDPSession(page);
+    const nodes = (await session.send('Accessibility.getFullAXTree')).nodes
+      .filter(({ ignored }) => !ignored)
+      .map(({ role, name }) => ({ role: String(role?.value), name: String(name?.value ?? '') }));
     const operable = nodes.filter(({ role }) => ['button', 'combobox', 'DisclosureTriangle', 'link'].includes(role));
     expect(operable.length).toBeGreaterThan(10);
     expect(operable.filter(({ name }) => name === '')).toEqual([]);
-    expect(nodes.find(({ name }) => name === 'fail host/ctl1')).toMatchObject({ role: 'button', pressed: 'true' });
+    expect(await page.getByRole('button', { name: 'fail host/ctl1', exact: true, pressed: true }).count()).toBe(1);
     expect(nodes.filter(({ role }) => role === 'columnheader').length).toBeGreaterThan(3);
     expect(nodes.some(({ role, name }) => role === 'heading' && name === 'Single failures')).toBe(true);
     await page.click('#clear');
   });
 
   it.each(['light', 'dark'] as const)('is readable in %s', async (scheme) => {
-    await page.media(scheme);
+    await page.emulateMedia({ colorScheme: scheme, media: 'screen' });
     await page.evaluate(focus('network/data'));
-    await page.key('Enter');
+    await page.keyboard.press('Enter');
     await shot(scheme);
     expect(await page.evaluate(LOW_CONTRAST)).toEqual([]);
     await page.evaluate(`document.querySelectorAll('.matrix details').forEach((e) => { e.open = true; })`);
@@ -110,18 +117,18 @@ describe.skipIf(!hasChromium)('the page of the failure matrix', () => {
   });
 
   it('prints dark on white whatever the reader likes on screens', async () => {
-    await page.media('dark', 'print');
+    await page.emulateMedia({ colorScheme: 'dark', media: 'print' });
     await shot('print');
     expect(await page.evaluate('getComputedStyle(document.body).backgroundColor')).toBe('rgb(255, 255, 255)');
     expect(await page.evaluate(`getComputedStyle(document.querySelector('.controls')).display`)).toBe('none');
     expect(await page.evaluate(LOW_CONTRAST)).toEqual([]);
-    await page.media('light');
+    await page.emulateMedia({ colorScheme: 'light', media: 'screen' });
   });
 
   it('needs no sideways scrolling of the page on a small screen', async () => {
-    await page.size(390, 800);
+    await page.setViewportSize(PHONE);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390);
     await shot('small');
-    await page.size(1280, 900);
+    await page.setViewportSize(DESKTOP);
   });
 });

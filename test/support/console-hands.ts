@@ -1,6 +1,6 @@
 // What a person does with the pages of the console, in a real browser.
-import { systemClock } from '../../src/lib/system-clock.ts';
-import type { Chromium } from './chromium.ts';
+import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
 
 const SHOWN = `document.body?.innerText.slice(0, 2000)`;
 const PERIOD_MS = 50;
@@ -15,13 +15,16 @@ export interface Hands {
   readonly send: (fields: Readonly<Record<string, string>>) => Promise<void>;
 }
 
-export function handsOn(page: Chromium): Hands {
+export function handsOn(page: Page): Hands {
+  // Not page.waitForFunction: the console's Content-Security-Policy forbids the eval that it needs for an expression.
   const until = async (expression: string, seconds = 60): Promise<number> => {
     const began = performance.now();
-    // Counted, not timed: on a busy machine all of it may stand still for a while.
-    for (let waited = 0; (await page.evaluate(expression)) !== true; waited += PERIOD_MS) {
-      if (waited > seconds * 1000) throw new Error(`never: ${expression}\n${String(await page.evaluate(SHOWN))}`);
-      await systemClock.sleep(PERIOD_MS);
+    try {
+      await expect
+        .poll(async () => page.evaluate(expression), { timeout: seconds * 1000, interval: PERIOD_MS })
+        .toBe(true);
+    } catch (cause) {
+      throw new Error(`never: ${expression}\n${await page.evaluate<string>(SHOWN)}`, { cause });
     }
     return performance.now() - began;
   };
@@ -29,22 +32,18 @@ export function handsOn(page: Chromium): Hands {
     until,
     async go(screen) {
       await page.evaluate(`location.hash = '#/${screen}'`);
-      await until(`document.querySelector('nav [aria-current]')?.hash === '#/${screen}'`);
-      await until(`document.querySelector('main h1') !== null`);
+      await page.locator(`nav [aria-current][href="#/${screen}"]`).waitFor({ state: 'attached' });
+      await page.locator('main h1').first().waitFor({ state: 'attached' });
     },
-    async press(text) {
-      const button = `[...document.querySelectorAll('button')].find((each) => each.innerText === ${JSON.stringify(text)})`;
-      await until(`${button}?.disabled === false`);
-      await page.evaluate(`${button}.click()`);
+    async press(name) {
+      await page.getByRole('button', { name, exact: true }).first().click();
     },
     async choose(select, value) {
-      await until(`document.querySelector('${select} [value="${value}"]') !== null`);
-      await page.evaluate(`document.querySelector('${select}').value = '${value}'`);
+      await page.locator(select).selectOption(value);
     },
     async send(fields) {
-      const inputs = Object.keys(fields).map((name) => `document.querySelector('[name="${name}"]')`);
-      const typed = Object.values(fields).map((value, index) => `${inputs[index]}.value = ${JSON.stringify(value)};`);
-      await page.evaluate(`${typed.join('')}${inputs[0]}.form.requestSubmit()`);
+      for (const [name, value] of Object.entries(fields)) await page.locator(`[name="${name}"]`).fill(value);
+      await page.keyboard.press('Enter');
     },
   };
 }

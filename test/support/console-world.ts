@@ -19,18 +19,17 @@ import type { LivingHosts } from '../../src/server/testing/living-hosts.ts';
 import { checkSpec } from '../../src/spec/check.ts';
 import { openSecrets } from '../../src/store/secrets.ts';
 import { openStateDirectory } from '../../src/store/state-directory.ts';
-import { Chromium } from './chromium.ts';
+import { openTab } from './chromium.ts';
+import type { Tab } from './chromium.ts';
 import { handsOn } from './console-hands.ts';
 import type { Hands } from './console-hands.ts';
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');
 
-export interface ConsoleWorld extends Hands {
+export interface ConsoleWorld extends Hands, Tab {
   readonly hosts: LivingHosts;
   readonly api: FakeCloud;
   readonly console: Console;
-  readonly page: Chromium;
-  close(): Promise<void>;
 }
 
 /** Five servers with monitoring, and so many more compute hosts. Somebody who may act has logged in. */
@@ -63,7 +62,8 @@ export async function consoleWorld(wanted: {
       },
     },
   });
-  const page = await Chromium.open();
+  const tab = await openTab();
+  const { page } = tab;
   const hands = handsOn(page);
   await page.goto(`http://127.0.0.1:${console.port}/log-in?token=${console.invite('act')}`);
   await hands.until(`document.querySelector('main h1') !== null`);
@@ -71,10 +71,10 @@ export async function consoleWorld(wanted: {
     hosts,
     api,
     console,
-    page,
+    ...tab,
     ...hands,
     async close() {
-      await page.close();
+      await tab.close();
       await console.close();
       await api.close();
       rmSync(folder, { recursive: true, force: true });
