@@ -9,11 +9,12 @@ import { END } from '../facts/gatherer.ts';
 import type { Script } from '../model/resource.ts';
 import type { SourceFile, SourceLink, SourceTree } from '../sources/source-file.ts';
 import { readTar } from '../sources/tar.ts';
+import { OPENSTACK_SERVICES } from '../spec/services.ts';
 
 /** What rules look at, below /. */
 const PATHS = [
   'haproxy', 'keepalived', 'mysql', 'rabbitmq', 'memcached.conf', 'memcached', 'corosync', 'drbd.conf', 'drbd.d', 'nginx', 'apache2',
-  'keystone', 'glance', 'placement', 'nova', 'neutron', 'cinder', 'heat', 'octavia', 'masakari', 'masakarimonitors', 'openstack-dashboard',
+  ...new Set([...OPENSTACK_SERVICES.map(({ directory }) => directory), 'octavia', 'masakari', 'masakarimonitors']),
   'kolla', 'ceph', 'exports', 'exports.d', 'chrony', 'chrony.conf', 'hosts', 'sysctl.conf', 'sysctl.d', 'security/limits.conf',
   'security/limits.d', 'systemd/system', 'default', 'cron.d', 'xinetd.d', 'hastack/tls', 'libvirt/libvirtd.conf', 'libvirt/qemu.conf',
 ].map((name) => `etc/${name}`); // prettier-ignore

@@ -2,7 +2,7 @@
 import type { OptionValue } from '../model/cluster.ts';
 import { SERVICES } from './services/registry.gen.ts';
 import type { ServiceName } from './services/registry.gen.ts';
-import type { Profile } from './services/service.ts';
+import type { OpenStackService, Profile } from './services/service.ts';
 
 export { SERVICES };
 export type { ServiceName };
@@ -18,6 +18,14 @@ const ORDER: readonly ServiceName[] = [
 export const SERVICE_NAMES: readonly ServiceName[] = [
   ...new Set([...ORDER, ...(Object.keys(SERVICES) as readonly ServiceName[])]),
 ];
+
+/** The dashboard comes last, after the services that it shows. Rendered files keep this order. */
+export const OPENSTACK_SERVICES: readonly (OpenStackService & { readonly name: ServiceName })[] = SERVICE_NAMES.flatMap(
+  (name) => {
+    const { openstack } = SERVICES[name];
+    return openstack === undefined ? [] : [{ name, ...openstack }];
+  },
+).toSorted((a, b) => Number(a.name === 'horizon') - Number(b.name === 'horizon'));
 
 export function isDeployable(service: ServiceName): boolean {
   return SERVICES[service].planned !== true;

@@ -2,6 +2,7 @@
 // upgrades, and needrestart only lists. Manuals: apt.conf(5), needrestart(1).
 import type { Resource } from '../../model/resource.ts';
 import { file } from '../../resources/file.ts';
+import { OPENSTACK_SERVICES } from '../../spec/services.ts';
 
 const CLUSTER_PACKAGES = [
   'mariadb-',
@@ -18,14 +19,7 @@ const CLUSTER_PACKAGES = [
   'ovn-',
   'etcd-',
   'memcached',
-  'keystone',
-  'glance',
-  'placement',
-  'nova-',
-  'neutron-',
-  'cinder-',
-  'heat-',
-  'openstack-dashboard',
+  ...OPENSTACK_SERVICES.map(({ packages }) => packages),
   'libvirt-',
   'qemu-',
 ];

@@ -6,6 +6,7 @@ import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { directory, file } from '../../resources/file.ts';
+import { OPENSTACK_SERVICES } from '../../spec/services.ts';
 import { prometheusDaemon } from '../shared/prometheus-daemon.ts';
 import { MAIL_SECRET, alertmanagerYml, secretsIn } from './alertmanager.ts';
 import {
@@ -36,13 +37,8 @@ export default component({
     'mysqld-exporter',
     'hacluster-exporter',
     'keepalived',
-    'keystone',
-    'glance',
-    'nova',
-    'neutron',
-    'cinder',
-    'heat',
-    'horizon',
+    // Nova waits for Placement. Naming it here would reorder components, and with them rendered files.
+    ...OPENSTACK_SERVICES.map(({ name }) => name).filter((name) => name !== 'placement'),
     'instance-ha',
   ],
   startedBy: 'host',

@@ -1,8 +1,9 @@
 // A service is set up through the socket of the database on one of its hosts: so one of them has to be a member of Galera.
 import { listed } from '../../lib/text.ts';
+import { OPENSTACK_SERVICES } from '../services.ts';
 import { membersOf, specRule } from './rule.ts';
 
-const WITH_TABLES = ['keystone', 'glance', 'placement', 'nova', 'neutron', 'cinder', 'heat'] as const;
+const WITH_TABLES = OPENSTACK_SERVICES.filter(({ localDatabase }) => localDatabase === true).map(({ name }) => name);
 
 export default specRule({
   id: 'spec.database-elsewhere',

@@ -6,6 +6,7 @@ import { FEW_PROCESSORS, WORKERS, mode, purgeAfterDays, workers } from './shared
 
 export default service({
   title: 'Cinder (volumes)',
+  openstack: { packages: 'cinder-', directory: 'cinder', localDatabase: true },
   files: [
     'cinder.conf',
     'cinder-api-uwsgi.ini',

@@ -5,6 +5,7 @@ import { WORKERS, mode, purgeAfterDays, workers } from './shared.ts';
 
 export default service({
   title: 'Glance (images)',
+  openstack: { packages: 'glance', directory: 'glance', localDatabase: true },
   files: ['glance-api.conf', 'glance-api.service', 'var-lib-glance-images.mount'],
   forInstances: true,
   atVip: true,

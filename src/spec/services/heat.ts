@@ -4,6 +4,7 @@ import { WORKERS, mode, purgeAfterDays, workers } from './shared.ts';
 
 export default service({
   title: 'Heat (orchestration)',
+  openstack: { packages: 'heat-', directory: 'heat', localDatabase: true },
   files: [
     'heat.conf',
     'heat-api-uwsgi.ini',

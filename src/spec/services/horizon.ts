@@ -5,6 +5,7 @@ import { WORKERS, mode, workers } from './shared.ts';
 
 export default service({
   title: 'Horizon (dashboard)',
+  openstack: { packages: 'openstack-dashboard', directory: 'openstack-dashboard' },
   files: ['local_settings.py', 'horizon-uwsgi.ini'],
   forInstances: true,
   atVip: true,

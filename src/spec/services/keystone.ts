@@ -5,6 +5,7 @@ import { FEW_PROCESSORS, mode } from './shared.ts';
 
 export default service({
   title: 'Keystone (identity)',
+  openstack: { packages: 'keystone', directory: 'keystone', localDatabase: true },
   files: ['keystone.conf', 'keystone-uwsgi.ini', 'keystone.service'],
   atVip: true,
   options: { mode, region: value.reference.optional().describe('Region name in the catalogue.') },

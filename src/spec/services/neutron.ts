@@ -6,6 +6,7 @@ import { WORKERS, mode, workers } from './shared.ts';
 
 export default service({
   title: 'Neutron (networks)',
+  openstack: { packages: 'neutron-', directory: 'neutron', localDatabase: true },
   files: [
     'neutron.conf',
     'ml2_conf.ini',

@@ -30,6 +30,7 @@ const MANUAL = 'https://docs.openstack.org/nova/2025.1/configuration/config.html
 
 export default service({
   title: 'Nova (instances)',
+  openstack: { packages: 'nova-', directory: 'nova', localDatabase: true },
   files: [
     'nova.conf',
     'nova-api-uwsgi.ini',

@@ -4,6 +4,7 @@ import { WORKERS, workers } from './shared.ts';
 
 export default service({
   title: 'Placement',
+  openstack: { packages: 'placement', directory: 'placement', localDatabase: true },
   files: ['placement.conf', 'placement-api-uwsgi.ini', 'placement-api.service'],
   forInstances: true,
   atVip: true,

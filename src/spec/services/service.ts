@@ -8,6 +8,8 @@ export interface Service {
   readonly title: string;
   /** This version knows it and cannot deploy it yet. */
   readonly planned?: true;
+  /** Set for a deployable OpenStack service. */
+  readonly openstack?: OpenStackService;
   /** Its configuration files that `config` may override options of, by base name. */
   readonly files?: readonly string[];
   /** What may stand below its name in `services`, beside `hosts` and `vip`. Other options belong under `config`. */
@@ -24,6 +26,15 @@ export interface Service {
   readonly onTrial?: Readonly<Record<string, readonly (string | boolean)[]>>;
   /** What is other than usual in the tuning profiles, and on twins, which share one machine. */
   readonly profiles?: readonly Setting[];
+}
+
+export interface OpenStackService {
+  /** Prefix of its Debian packages, which unattended upgrades must leave alone. */
+  readonly packages: string;
+  /** Its configuration directory below /etc. */
+  readonly directory: string;
+  /** Its schema is created through the MariaDB socket on one of its own hosts. */
+  readonly localDatabase?: true;
 }
 
 /** Roles in order of preference: a service runs on the hosts with the first of them that any host has. Or on every host. */
