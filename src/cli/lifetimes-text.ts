@@ -5,7 +5,7 @@ const NAMES: Readonly<Record<Lifetime['name'], string>> = {
   certificates: 'certificates',
   ca: 'CA',
   'public-certificate': 'public certificate',
-  'token-keys': 'token keys',
+  'token-keys': 'Fernet keys',
 };
 
 export function lifetimesText(lifetimes: readonly Lifetime[]): readonly string[] {
@@ -19,7 +19,7 @@ export function lifetimesText(lifetimes: readonly Lifetime[]): readonly string[]
 
 function why(name: Lifetime['name'], ends: string | null): string {
   if (ends === null) return 'may not be on all hosts yet';
-  return name === 'token-keys' ? `are due since ${day(ends)}` : `end on ${day(ends)}`;
+  return name === 'token-keys' ? `due for rotation since ${day(ends)}` : `expiring on ${day(ends)}`;
 }
 
 function day(time: string): string {

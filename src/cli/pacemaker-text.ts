@@ -10,7 +10,7 @@ export function pacemakerText({ controller, quorate, nodes, fencing }: Pacemaker
     (state) => `${state}: ${shortList(nodes.filter((node) => node.state === state).map(({ host }) => host))}`,
   );
   return [
-    `Pacemaker: ${controller ?? 'nobody'} decides${quorate ? '' : ', without a majority'}; ${states.join('; ')}`,
+    `Pacemaker: DC ${controller ?? 'none'}${quorate ? '' : ', no quorum'}; ${states.join('; ')}`,
     ...holdersText(nodes),
     `fencing: ${ready ? 'ready' : `not ready: ${lacks.join('; ')}`}`,
     ...nodes

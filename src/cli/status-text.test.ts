@@ -38,8 +38,8 @@ describe('statusText', () => {
       lifetimes: [],
       unreachable: [{ host: 'ctl3', reason: 'no answer', since: healthy.at }],
     });
-    expect(text).toMatch(/^not reached: ctl3: no answer\nnot ok: ctl1: galera: synced: Joining\n/);
-    expect(text).toContain('nobody holds it');
+    expect(text).toMatch(/^unreachable: ctl3: no answer\nnot ok: ctl1: galera: synced: Joining\n/);
+    expect(text).toContain('on no host');
     expect(text).toContain('on ctl1 and ctl2 at once');
     expect(text).toContain('0/1 checks ok');
     expect(text.endsWith('\nnot healthy\n')).toBe(true);
@@ -49,7 +49,7 @@ describe('statusText', () => {
     const away = { host: 'ctl3', reason: 'no answer', since: healthy.at };
     const outOfUse = [{ host: 'ctl3', since: healthy.at, by: 'anna@desk' }];
     expect(statusText({ ...healthy, unreachable: [away], outOfUse })).toMatch(
-      /^out of use: ctl3, off, since 2026-12-\d\d \d\d:\d\d by anna@desk; hastack maintenance --end ctl3/,
+      /^in maintenance: ctl3, off, since 2026-12-\d\d \d\d:\d\d by anna@desk; hastack maintenance --end ctl3/,
     );
     expect(statusText({ ...healthy, outOfUse })).toContain('ctl3, still on, since');
   });
@@ -58,6 +58,6 @@ describe('statusText', () => {
     expect(statusText(healthy)).toContain('\ncertificates until 2028-03-22\nhealthy\n');
     const [certificates] = healthy.lifetimes;
     const soon = { ...healthy, lifetimes: [{ ...certificates, soon: true }] } as Status;
-    expect(statusText(soon)).toContain('\nsoon: certificates end on 2028-03-22: renew\nhealthy\n');
+    expect(statusText(soon)).toContain('\nsoon: certificates expiring on 2028-03-22: renew\nhealthy\n');
   });
 });

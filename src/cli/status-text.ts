@@ -20,7 +20,7 @@ export function statusText(status: Status): string {
   return [
     ...status.unreachable
       .filter(({ host }) => !out.has(host))
-      .map(({ host, reason }) => `not reached: ${host}: ${withoutHost(reason, host)}`),
+      .map(({ host, reason }) => `unreachable: ${host}: ${withoutHost(reason, host)}`),
     ...status.outOfUse.map((absence) => absenceText(absence, away.has(absence.host))),
     ...problems.map(({ component, host, name, detail }) => `not ok: ${host}: ${component}: ${name}: ${detail}`),
     ...lines,
@@ -37,7 +37,7 @@ export function statusText(status: Status): string {
 
 function absenceText({ host, since, by }: Status['outOfUse'][number], isAway: boolean): string {
   const state = isAway ? 'off' : 'still on';
-  return `out of use: ${host}, ${state}, since ${localTime(since).slice(0, 16)} by ${by}; hastack maintenance --end ${host} gives it back`;
+  return `in maintenance: ${host}, ${state}, since ${localTime(since).slice(0, 16)} by ${by}; hastack maintenance --end ${host} returns it to service`;
 }
 
 /** Most reasons begin with the name of the host. */
@@ -46,7 +46,7 @@ function withoutHost(reason: string, host: string): string {
 }
 
 export function verdict({ healthy, asking }: Status): string {
-  if (asking.length > 0) return `still asking ${asking.join(', ')}`;
+  if (asking.length > 0) return `still checking ${asking.join(', ')}`;
   return healthy ? 'healthy' : 'not healthy';
 }
 
@@ -56,7 +56,7 @@ function missingText({ stateOn }: Status): readonly string[] {
 }
 
 function holderText(holders: readonly string[]): string {
-  if (holders.length === 0) return 'nobody holds it';
+  if (holders.length === 0) return 'on no host';
   return holders.length === 1 ? `on ${holders[0] ?? ''}` : `on ${holders.join(' and ')} at once`;
 }
 
@@ -65,14 +65,14 @@ export function changeText(change: StatusChange, cluster: string): string {
   switch (change.change) {
     case 'host-away':
       return change.by === undefined
-        ? `${change.host} is away: ${withoutHost(change.reason, change.host)}`
-        : `${change.host} is away, taken out of use by ${change.by}`;
+        ? `${change.host} is unreachable: ${withoutHost(change.reason, change.host)}`
+        : `${change.host} is down for maintenance, started by ${change.by}`;
     case 'host-back':
       return `${change.host} is back after ${formatDuration(Math.round(change.awaySeconds))}`;
     case 'well':
       return `${change.host}: ${listed(change.components)} ${change.components.length === 1 ? 'is' : 'are'} back`;
     case 'ill':
-      return `${change.host}: not well: ${listed(change.components)}`;
+      return `${change.host}: unhealthy: ${listed(change.components)}`;
     case 'vip':
       return `VIP ${change.name}: ${holderText(change.holders)}`;
     case 'cluster':

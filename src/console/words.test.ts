@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Effect, HostNow, Now } from './contract/now.ts';
 import { TEXTS } from './texts/languages.ts';
-import { hostGroups, verdictWords } from './words.ts';
+import { costWords, hostGroups, verdictWords } from './words.ts';
 
 const effect = (change: Partial<Effect> = {}): Effect => ({
   capability: 'identity',
@@ -49,16 +49,16 @@ const exposed = now({
 });
 
 it.each([
-  { given: now(), says: ['Yes. Any one server may fail now.', 'for 1.3 s at most'] },
-  { given: exposed, says: ['All works, but ctl1 must not fail.', 'logging in', 'Away: ctl2.'] },
+  { given: now(), says: ['The cloud tolerates the loss of any one server.', 'for 1.3 s at most'] },
+  { given: exposed, says: ['Services are up, but ctl1 must not fail.', 'logging in', 'Unreachable: ctl2.'] },
   {
     given: now({
       verdict: 'exposed',
       hosts: [host('ctl1', { ifLost: [stops] }), host('ctl2', { state: 'away', ifLost: [], outOfUse })],
     }),
-    says: ['All works, but ctl1 must not fail.', 'Away on purpose: ctl2.'],
+    says: ['Services are up, but ctl1 must not fail.', 'In maintenance: ctl2.'],
   },
-  { given: now({ verdict: 'lost', lost: [stops] }), says: ['No. ', 'Down for everybody: logging in.'] },
+  { given: now({ verdict: 'lost', lost: [stops] }), says: ['No. ', 'Down for all users: logging in.'] },
   { given: now({ verdict: 'silent' }), says: ['Unknown. No server answers.', 'is not known here'] },
   {
     given: now({ verdict: 'no-address', vips: [{ name: 'public', address: '10.0.0.1', holders: ['a', 'b'] }] }),
@@ -79,4 +79,11 @@ it('shows servers that are alike in everything as one where there are many, and 
     ['ctl1', 1],
     ['cmp1', 200],
   ]);
+});
+
+it('says that evacuated instances crash and restart', () => {
+  const ifLost = [effect(), effect({ capability: 'instance-survival', seconds: 50 })];
+  const { lines } = verdictWords(now({ hosts: [host('srv1', { ifLost })] }), TEXTS.en);
+  expect(lines.join(' ')).toMatch(/wait or fail for 1\.3 s.*crash and are restarted.*50 s/);
+  expect(costWords(ifLost, TEXTS.en)).toMatchObject({ weight: 'part', text: expect.stringContaining('crash') });
 });

@@ -45,12 +45,14 @@ export function verdictWords(now: Now, texts: Texts): Said {
     }
     case 'safe': {
       const waits = now.hosts.flatMap(({ ifLost }) => ifLost.filter(({ effect }) => effect === 'waits'));
-      const longest = Math.max(0, ...waits.map(({ seconds }) => seconds));
+      const { longest, restart } = interruptions(waits);
       const stops = now.hosts.some(({ ifLost }) => ifLost.some(({ effect }) => effect === 'lost'));
       return {
         title: say.safe,
         lines: [
-          longest === 0 ? say.nothing : say.longest(texts.duration(longest)),
+          ...(longest === 0 && restart === 0 && !stops ? [say.nothing] : []),
+          ...(longest === 0 ? [] : [say.longest(texts.duration(longest))]),
+          ...(restart === 0 ? [] : [say.instancesRestart(texts.duration(restart))]),
           ...(stops ? [say.instancesStop] : []),
           answering,
           ...(now.alerts?.state === 'known' && now.alerts.firing.length === 0 ? [texts.alerts.none] : []),
@@ -82,6 +84,18 @@ function few(names: readonly string[], texts: Texts): string {
 
 export type Weight = 'stops' | 'part' | 'waits' | 'nothing';
 
+/** Seconds. An evacuated instance crashes and reboots, which must not be presented as a delayed request. */
+function interruptions(effects: readonly Effect[]): { readonly longest: number; readonly restart: number } {
+  const most = (ofInstances: boolean): number =>
+    Math.max(
+      0,
+      ...effects
+        .filter(({ capability }) => (capability === 'instance-survival') === ofInstances)
+        .map(({ seconds }) => seconds),
+    );
+  return { longest: most(false), restart: most(true) };
+}
+
 /** What the loss of one thing costs, in a line. */
 export function costWords(ifLost: readonly Effect[], texts: Texts): { readonly weight: Weight; readonly text: string } {
   const { hosts: say } = texts;
@@ -92,7 +106,11 @@ export function costWords(ifLost: readonly Effect[], texts: Texts): { readonly w
     const onlyInstances = part.every(({ capability }) => capability === 'instance-survival');
     return { weight: 'part', text: onlyInstances ? say.stopsPart : `${say.someLose}: ${capabilityList(part, texts)}` };
   }
-  const longest = Math.max(0, ...ifLost.map(({ seconds }) => seconds));
+  const { longest, restart } = interruptions(ifLost);
+  if (restart > 0) {
+    const waits = longest === 0 ? [] : [say.waits(texts.duration(longest))];
+    return { weight: 'part', text: [say.restarts(texts.duration(restart)), ...waits].join('. ') };
+  }
   return longest === 0
     ? { weight: 'nothing', text: say.nothing }
     : { weight: 'waits', text: say.waits(texts.duration(longest)) };

@@ -295,7 +295,7 @@ describe('a power cut of all hosts', () => {
     try {
       await until('the first state', 60, async () => /^healthy$/m.test(watch.text()));
       for (const host of HOSTS) await cluster.change('power', 'off', host);
-      await says('every host is away', 20, (host) => new RegExp(` ${host} is away: `));
+      await says('every host is away', 20, (host) => new RegExp(` ${host} is unreachable: `));
       for (const host of HOSTS) await cluster.change('power', 'on', host);
       await says('every host is back', 60, (host) => new RegExp(` ${host} is back after `));
       await says('services are back', 60, (host) => new RegExp(` ${host}: .*\\bmemcached\\b.* (?:is|are) back`));

@@ -68,11 +68,11 @@ describe.skipIf(!hasChromium)('the console', () => {
 
   it('says within two seconds that a server is lost, and by itself that it is back', async () => {
     await go('safe');
-    await until(says('Yes. Any one server may fail now.'));
+    await until(says('The cloud tolerates the loss of any one server.'));
     world.hosts.cut('ctl2');
     expect(await until(says('ctl1 and ctl3 must not fail'))).toBeLessThan(2000);
     world.hosts.restore('ctl2');
-    await until(says('Yes. Any one server may fail now.'));
+    await until(says('The cloud tolerates the loss of any one server.'));
   });
 
   it('shows alerts with what helps, none from before when Alertmanager is away, and keeps them in the timeline', async () => {
@@ -111,7 +111,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await until(`${cost}.includes('Its instances stop until it is back')`);
     // With one controller less it costs more.
     world.hosts.cut('ctl3');
-    await until(`${cost}.includes('Stops for everybody')`);
+    await until(`${cost}.includes('Outage for all users')`);
     world.hosts.restore('ctl3');
   });
 
@@ -132,16 +132,16 @@ describe.skipIf(!hasChromium)('the console', () => {
     await press('업데이트 후 재부팅');
     await until(says('설치하고 재부팅할까요?'));
     await picture('korean');
-    await press('그대로 두기');
+    await press('취소');
     await press('cmp2');
     await speak('en');
-    await until(says('Look for updates'));
+    await until(says('Check for updates'));
   });
 
   it('has the doctor read the logs, and says what helps', async () => {
     await go('happened');
-    await press('Ask the doctor');
-    await until(says('went wrong.'));
+    await press('Diagnose logs');
+    await until(says('the logs of the last 24 hours show'));
     await until(says('What to do:'));
     await picture('doctor');
   });
@@ -162,12 +162,12 @@ describe.skipIf(!hasChromium)('the console', () => {
   it('reboots a server when its plan was seen, and says how far it is', async () => {
     await go('servers');
     await press('cmp1');
-    await until(says('Take out of use'));
+    await until(says('Start maintenance'));
     await press('Reboot');
-    await until(says('running instances move to other servers first'));
+    await until(says('running instances live-migrate to other servers first'));
     await picture('plan');
     expect(world.api.disabled.size).toBe(0);
-    await press('Do it');
+    await press('Confirm');
     await until(`/instance \\d+ of \\d+ moves/.test(document.querySelector('main').innerText)`);
     await picture('task');
     await until(says('Reboot: cmp1 done'));
@@ -179,35 +179,35 @@ describe.skipIf(!hasChromium)('the console', () => {
 
   it('says what waits for updates, and takes a server out of use until it is given back', async () => {
     await go('servers');
-    await press('Look for updates');
+    await press('Check for updates');
     await until(says('reboot for kernel 6.12.63+deb13-amd64'));
     await picture('updates');
     await press('Update and reboot it');
-    await until(says('Install what Debian has for ctl2, and reboot?'));
-    await press('Leave it');
+    await until(says('Install Debian updates on ctl2, and reboot?'));
+    await press('Cancel');
     await press('ctl3');
-    await press('Take out of use');
+    await press('Start maintenance');
     await until(says('so that it may be switched off?'));
-    await press('Do it');
-    await until(says('When it is on again, give it back.'));
+    await press('Confirm');
+    await until(says('End the maintenance when it is running again.'));
     await picture('out');
     world.hosts.cut('ctl3');
     await go('safe');
-    await until(says('Away on purpose: ctl3.'));
+    await until(says('In maintenance: ctl3.'));
     await until(says('Until it is back, ctl1 and ctl2 must not fail.'));
     await picture('away');
     world.hosts.restore('ctl3');
     await go('servers');
-    await press('Give back');
-    await until(says('Give back: ctl3'));
-    await until(`!(${says('When it is on again, give it back.')})`);
+    await press('End maintenance');
+    await until(says('End maintenance: ctl3'));
+    await until(`!(${says('End the maintenance when it is running again.')})`);
   });
 
   // What is asked before a server is replaced: src/server/replacement.test.ts. These hosts have no data of Ceph to read.
   it('says why a server cannot be replaced, and that nothing was started', async () => {
     await go('servers');
     await press('ctl2');
-    await until(says('Take out of use'));
+    await until(says('Start maintenance'));
     expect(await page.evaluate(says('Replace it'))).toBe(false);
     world.hosts.ill.set('ctl2 galera', 'refused');
     await press('Replace it');
@@ -225,7 +225,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await press('=1+1');
     await press('Stop');
     expect(world.api.instances[1]?.status).toBe('ACTIVE');
-    await press('Do it');
+    await press('Confirm');
     await until(
       `[...document.querySelectorAll('tr')].some((row) => row.innerText.includes('=1+1') && row.innerText.includes('shutoff'))`,
     );
@@ -236,14 +236,14 @@ describe.skipIf(!hasChromium)('the console', () => {
   it('takes a snapshot, and leads to the screen of an instance', async () => {
     await go('instances');
     await press('desktop-3');
-    await press('Screen');
+    await press('VNC console');
     await until(`document.querySelector('.open a')?.href.startsWith('https://cloud.example.org:6080/') === true`);
     await picture('instance');
     await press('Snapshot');
-    await press('Do it');
+    await press('Confirm');
     await go('happened');
-    await until(says('A snapshot of desktop-3 was begun'));
-    await until(says('The screen of desktop-3 was opened'));
+    await until(says('A snapshot of desktop-3 was started'));
+    await until(says('The VNC console of desktop-3 was opened'));
   });
 
   it('says what a drill would do to real servers, and leaves it', async () => {
@@ -252,7 +252,7 @@ describe.skipIf(!hasChromium)('the console', () => {
     await press('Run it …');
     await until(says('These are the real servers'));
     await picture('drill');
-    await press('Leave it');
+    await press('Cancel');
     await until(`!(${says('Drill: ')})`);
   });
 

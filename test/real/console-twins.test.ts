@@ -26,7 +26,7 @@ withResidentTenant();
 
 const HASTACK = resolve(import.meta.dirname, '../../hastack');
 const CONTROLLERS = ['ctl1', 'ctl2', 'ctl3'];
-const SAFE = 'Yes. Any one server may fail now.';
+const SAFE = 'The cloud tolerates the loss of any one server.';
 const PROJECT = '<img src=x onerror=document.title=1>';
 const INSTANCE = '=1+1';
 
@@ -115,10 +115,10 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
     await hands.go('safe');
     await on('ctl3', GIVES_UP);
     await hands.press('Repair …');
-    await hands.until(says('waits for an answer'), 180);
+    await hands.until(says('awaiting confirmation'), 180);
     await picture('repair');
     await expect(on('ctl3', 'systemctl is-active memcached')).rejects.toThrow('is-active');
-    await hands.press('Do it');
+    await hands.press('Confirm');
     await hands.until(says('Repaired: all is healthy.'), 300);
     await hands.press('Close');
     await hands.go('happened');
@@ -129,9 +129,9 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
     await hands.go('proof');
     await hands.choose('main select', 'haproxy-killed');
     await hands.press('Run it …');
-    await hands.press('Do it');
-    await hands.until(says('runs now'));
-    await hands.until(`document.querySelector('.task .chip').innerText !== 'runs now'`, 600);
+    await hands.press('Confirm');
+    await hands.until(says('running'));
+    await hands.until(`document.querySelector('.task .chip').innerText !== 'running'`, 600);
     expect(await page.evaluate(`document.querySelector('.task').innerText`)).toContain('It passed');
     await hands.until(says('haproxy-killed · '));
     await picture('proof');
@@ -149,7 +149,7 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
     };
     const act = async (button: string, after: object): Promise<void> => {
       await hands.press(button);
-      await hands.press('Do it');
+      await hands.press('Confirm');
       await soon(button, async () => expect(await now()).toMatchObject({ ...after, task: undefined }));
     };
     await rename(INSTANCE, PROJECT);
@@ -157,15 +157,15 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
       await hands.go('instances');
       await hands.until(says(PROJECT));
       await hands.press(INSTANCE);
-      await act('Move', { status: 'ACTIVE', host: host === 'cmp1' ? 'cmp2' : 'cmp1' });
-      await hands.press('Screen');
-      await hands.until(says('Open its screen'));
+      await act('Migrate', { status: 'ACTIVE', host: host === 'cmp1' ? 'cmp2' : 'cmp1' });
+      await hands.press('VNC console');
+      await hands.until(says('Open the VNC console'));
       const url = new URL(String(await page.evaluate(`document.querySelector('.open a').href`)));
       expect(await greetingOf(url)).toContain('RFB 003');
       await picture('instances');
       await act('Stop', { status: 'SHUTOFF' });
       await hands.press('Snapshot');
-      await hands.press('Do it');
+      await hands.press('Confirm');
       await takeSnapshotAway();
       await soon('it is left alone', async () => expect(await now()).toMatchObject({ task: undefined }));
       await act('Start', { status: 'ACTIVE' });
@@ -181,7 +181,7 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
     await hands.until(says(SAFE), 300);
     const began = performance.now();
     const seconds = (): string => `${((performance.now() - began) / 1000).toFixed(1)} s after the power cut`;
-    const seen = hands.until(says('Away: ctl2.')).then(() => say(`the page says so ${seconds()}`));
+    const seen = hands.until(says('Unreachable: ctl2.')).then(() => say(`the page says so ${seconds()}`));
     await power(twins.lab, 'ctl2', 'off');
     say(`the last process of the twin is gone ${seconds()}`);
     await seen;
@@ -193,7 +193,7 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
     await hands.until(says(SAFE), 420);
     await hands.until(says('No alert.'), 420);
     await hands.go('happened');
-    await hands.until(says('ctl2 away'));
+    await hands.until(says('ctl2 unreachable'));
     await picture('happened');
   });
 

@@ -101,7 +101,7 @@ describe('the program', () => {
     const { code, out } = await run(`$H status --watch away.yaml >said & pid=$!
       for i in $(seq 400); do grep -q '^not healthy' said && break; sleep 0.1; done
       sleep 1; kill -INT $pid; wait $pid; code=$?; cat said; find .hastack -type f; exit $code`);
-    expect(out).toMatch(/^not reached: ctl1: .*\nnot reached: ctl2: .*\nnot reached: ctl3: /m);
+    expect(out).toMatch(/^unreachable: ctl1: .*\nunreachable: ctl2: .*\nunreachable: ctl3: /m);
     expect(out).toMatch(/^not healthy\n\.hastack\/\w+\/ssh\/config\n$/m);
     expect(code).toBe(0);
   }, 90_000);

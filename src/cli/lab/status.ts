@@ -15,6 +15,6 @@ export const labStatusCommand = command<object, [string]>({
     const { labStatus } = await import('../../lab/status.ts');
     const { lab } = await openTwins(call, spec);
     const status = await labStatus(lab);
-    report(call, status, statusText(status));
+    report(call, status, statusText(status, call.flags.verbose));
   },
 });

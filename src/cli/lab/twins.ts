@@ -2,6 +2,7 @@
 // Also the flag and arguments that lab commands share, and how progress and results are shown.
 import type { Lab, LabOptions, LabProgress } from '../../lab/context.ts';
 import type { LabStatus } from '../../lab/status.ts';
+import { plural } from '../../lib/text.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import { openSpec } from '../checked-spec.ts';
 import type { LoadedSpec } from '../../spec/load.ts';
@@ -90,7 +91,7 @@ export function report(call: Call<object>, document: unknown, sentence: string):
   call.world.stdout.write(call.flags.json ? `${JSON.stringify(document)}\n` : `${sentence}\n`);
 }
 
-export function statusText(status: LabStatus): string {
+export function statusText(status: LabStatus, verbose = false): string {
   if (!status.up) {
     const left = status.leftovers.map(({ kind, what }) => `  left behind: ${kind} ${what}`);
     return ['the lab is not up', ...left].join('\n');
@@ -104,11 +105,14 @@ export function statusText(status: LabStatus): string {
   const profile = Object.values(status.twinProfile).map(
     ({ option, real, twin, reason }) => `  ${option}: ${twin} instead of ${real} (${reason})`,
   );
+  const differences = verbose
+    ? ['where twins differ from the real cluster:', ...profile]
+    : [`twins differ from the real cluster in ${plural(profile.length, 'setting')} (--verbose lists them)`];
   return [
     `${'host'.padEnd(width)}  power  ${'MiB'.padStart(6)}  addresses`,
     ...hosts,
     ...faults,
-    ...(profile.length === 0 ? [] : ['where twins differ from the real cluster:', ...profile]),
+    ...(profile.length === 0 ? [] : differences),
   ].join('\n');
 }
 

@@ -51,7 +51,7 @@ async function labUpOf(call: Call<UpFlags>, spec: string): Promise<void> {
     ...(disk === undefined ? {} : { diskGiB: disk }),
   });
   const status = await labStatus(lab);
-  report(call, status, statusText(status));
+  report(call, status, statusText(status, call.flags.verbose));
 }
 
 /**

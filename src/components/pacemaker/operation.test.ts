@@ -42,7 +42,7 @@ describe('status', () => {
     const found = status(`${WELL}journal cmp1 does not answer, and its board says that it is off\n`);
     expect(found.red).toEqual([]);
     expect(pacemakerText(found)).toEqual([
-      expect.stringMatching(/^Pacemaker: ctl3 decides; online: cmp1/),
+      expect.stringMatching(/^Pacemaker: DC ctl3; online: cmp1/),
       '  ctl1 runs 4 resources; only there: fence-ctl2, fence-cmp2, cmp1',
       '  ctl2 runs 3 resources; only there: fence-ctl3, cmp2',
       '  ctl3 runs 3 resources; only there: fence-ctl1, fence-cmp1',

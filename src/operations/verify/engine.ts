@@ -39,6 +39,7 @@ export async function takeSteps(run: StepsRun): Promise<{
   const steps: StepResult[] = [];
   const skipped: { readonly name: string; readonly reason: string }[] = [];
   const passed = new Set<string>();
+  const undeployed: (readonly string[])[] = [];
   for (const step of run.steps) {
     if (run.signal?.aborted === true) break;
     const reason = whyNot(bench, step, { passed, steps });
@@ -46,12 +47,21 @@ export async function takeSteps(run: StepsRun): Promise<{
     const result = reason === undefined ? await attempt(run, step) : { notHere: reason };
     if ('notHere' in result) {
       skipped.push({ name: step.name, reason: result.notHere });
-      emit({ event: 'note', message: `skipped ${step.name}: ${result.notHere}` });
+      const missing = step.services.filter((service) => !bench.settings.services.has(service));
+      if (missing.length > 0) undeployed.push(missing);
+      else emit({ event: 'note', message: `skipped ${step.name}: ${result.notHere}` });
       continue;
     }
     steps.push(result);
     if (result.ok) passed.add(step.name);
     emit({ event: 'step-finished', ...result });
+  }
+  if (undeployed.length > 0) {
+    const services = [...new Set(undeployed.flat())].join(', ');
+    emit({
+      event: 'note',
+      message: `skipped ${undeployed.length} of ${run.steps.length} steps; not deployed: ${services}`,
+    });
   }
   return { steps, skipped };
 }
