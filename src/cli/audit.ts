@@ -1,6 +1,6 @@
 // hastack audit: reads configuration files as they are found and says what will fail, where, and what to write.
 // Needs no root and changes nothing; --fix prints a patch. Exit 1 when a finding is critical (--strict: a warning).
-// --spec takes what hastack would write for a spec, with --hosts what stands on its hosts.
+// --spec takes what hastack would write for a spec, with --hosts the files on its hosts.
 import type { Estate as AuditEstate } from '../audit/estate.ts';
 import type { AuditReport } from '../audit/run.ts';
 import type { Rule } from '../audit/rule.ts';
@@ -29,12 +29,12 @@ interface AuditFlags {
 }
 
 export const auditCommand = command<AuditFlags, string[]>({
-  brief: 'Say what will fail in configuration files that anyone wrote',
+  brief: 'Find high-availability faults in the configuration of any OpenStack',
   usage: '[--strict] [--format FORMAT] PATH… | --spec SPEC [--hosts [--lab]]',
   description: [
     'Reads files, directories (a host’s /etc, a directory per host, Kolla or OpenStack-Ansible output) and archives.',
     'Reports faults of high availability in one file, between files and between hosts. Changes nothing, needs no root.',
-    '--spec audits what hastack would write for a spec and touches no host; with --hosts, what stands on its hosts now.',
+    '--spec audits what hastack would write for a spec and touches no host; with --hosts, the files on its hosts now.',
     'Exits 1 when a finding is critical (with --strict: also for warnings), 3 when no host could be reached.',
   ].join('\n'),
   examples: [
@@ -43,23 +43,23 @@ export const auditCommand = command<AuditFlags, string[]>({
     { command: 'ssh ctl1 sudo tar -c /etc | hastack audit -', does: 'another host, from standard input' },
     { command: 'hastack audit question.txt', does: 'a pasted mail: each file and message in it' },
     { command: 'hastack audit site.tar.gz --format sarif --output audit.sarif', does: 'for code scanning' },
-    { command: 'hastack audit dump/ --assume rabbitmq=4.0 --fix', does: 'prints a patch for what is safe to mend' },
+    { command: 'hastack audit dump/ --assume rabbitmq=4.0 --fix', does: 'prints a patch for what is safe to fix' },
     { command: 'hastack audit --spec cluster.yaml', does: 'what would be deployed' },
-    { command: 'hastack audit --spec cluster.yaml --hosts', does: 'what stands on the hosts, read over SSH' },
+    { command: 'hastack audit --spec cluster.yaml --hosts', does: 'the files on the hosts, read over SSH' },
     { command: 'hastack audit --explain HA02', does: 'says what a rule is about' },
   ],
   uses: ['lab', 'state', 'limit'],
   flags: {
     spec: text('SPEC', 'Audit what hastack would write for this spec'),
-    hosts: toggle('With --spec: audit what stands on its hosts, read over SSH'),
+    hosts: toggle('With --spec: audit the files on its hosts, read over SSH'),
     format: { kind: 'enum', values: FORMATS, optional: true, brief: 'How to print it; text when left out' },
     output: text('FILE', 'Write to this file instead of standard output'),
-    baseline: text('FILE', 'Set aside what this file lists'),
+    baseline: text('FILE', 'Suppress the findings listed in this file'),
     writeBaseline: text('FILE', 'Write what is found now as a baseline'),
     assume: { ...text('PRODUCT=VERSION', 'A version that the files do not tell, as in rabbitmq=4.0'), variadic: true },
     explain: text('RULE', 'Explain a rule and exit'),
     strict: toggle('Exit 1 for warnings too'),
-    fix: toggle('Print a patch for what is safe to mend; writes nothing'),
+    fix: toggle('Print a patch for what is safe to fix; writes nothing'),
   },
   positional: {
     kind: 'array',

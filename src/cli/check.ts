@@ -19,7 +19,7 @@ interface CheckFlags {
 }
 
 export const checkCommand = command<CheckFlags, [string]>({
-  brief: 'Say what is wrong in a spec, where, and what to write instead',
+  brief: 'Validate a spec, and optionally its hosts',
   usage: '[--hosts [--lab]] [--explain] [--strict] [SPEC]',
   description: [
     'Reads a spec and reports every problem with line, column, effect and remedy. Touches no host, needs no root.',
@@ -36,7 +36,7 @@ export const checkCommand = command<CheckFlags, [string]>({
   ],
   uses: ['lab', 'state'],
   flags: {
-    hosts: toggle('Also log in to the hosts and look at them'),
+    hosts: toggle('Also run preflight checks on the hosts'),
     explain: toggle('List every default that was filled in, and why'),
     strict: toggle('Exit 1 for warnings too'),
   },

@@ -25,15 +25,16 @@ const drillArgument = {
 } as const;
 
 export const drillCommand = command<DrillFlags, string[]>({
-  brief: 'Fail real parts and measure what users lose',
+  brief: 'Inject faults and measure failover and downtime',
   usage: '[--list] [--strict] [--lab] [--image FILE [--ssh-user NAME]] [SPEC [NAME...]]',
   description: [
-    'Checks that all is healthy, starts probes, fails a part, holds, heals it, waits until all is healthy again and judges',
-    'what users lost against the promises of the spec and the prediction. Writes an HTML and a JSON report.',
-    'On real servers it says first what will be interrupted and asks. Exit 1 when a drill did not pass.',
+    'Checks that the cluster is healthy, starts probes, injects a fault, removes it and waits for recovery. The',
+    'measured downtime is compared with the availability targets of the spec and with the prediction. Writes HTML and',
+    'JSON reports.',
+    'On real servers it first shows what will be interrupted and asks. Exits 1 when a drill did not pass.',
   ].join('\n'),
   examples: [
-    { command: 'hastack drill --list', does: 'what there is' },
+    { command: 'hastack drill --list', does: 'lists the drills' },
     { command: 'hastack drill --lab', does: 'all drills on the twins' },
     { command: 'hastack drill cluster.yaml vip-holder-off', does: 'one drill on the real servers' },
   ],

@@ -13,9 +13,9 @@ export const exportCommand = command<ExportFlags, [string]>({
   brief: 'Write targets, alert rules and a dashboard for your own Prometheus',
   usage: '[--to DIR] [SPEC]',
   description: [
-    'Writes hastack-jobs.yml and hastack-rules.yml, over those that are there. In prometheus.yml name them under',
-    'scrape_config_files and rule_files. The hosts need `services: { exporters: true }`, and your Prometheus has to stand',
-    'under `operators`: the firewall lets nobody else in. Run it again when hosts come or go.',
+    'Writes hastack-jobs.yml and hastack-rules.yml, replacing existing files. In prometheus.yml name them under',
+    'scrape_config_files and rule_files. The hosts need `services: { exporters: true }`, and your Prometheus must be listed',
+    'under `operators`: the firewall lets nobody else in. Run it again after adding or removing hosts.',
     'hastack-grafana.json is a dashboard to import into Grafana.',
   ].join('\n'),
   examples: [

@@ -6,11 +6,11 @@ import { prepareRun } from './run-input.ts';
 import { specArgument } from './spec-argument.ts';
 
 export const openrcCommand = command<NoFlags, [string]>({
-  brief: 'Print what a shell needs to log in as administrator',
+  brief: 'Print the OS_* environment variables of the administrator',
   usage: '[--lab] [SPEC]',
   description: [
-    'The variables OS_AUTH_URL, OS_PASSWORD and so on, for the stock client and everything that reads them. They hold the',
-    'password: let the shell take them in instead of showing them. Asks no host.',
+    'Prints OS_AUTH_URL, OS_PASSWORD and the other variables that OpenStack clients read. The output contains the',
+    'password, so source it instead of displaying it. Contacts no host.',
   ].join('\n'),
   examples: [
     { command: 'source <(hastack openrc)', does: 'logs this shell in' },

@@ -16,14 +16,14 @@ const PACKAGES = ['python3-openstackclient', 'python3-heatclient'];
 const wordArgument = {
   parse: (text: string) => text,
   placeholder: 'WORD',
-  brief: 'As the stock client takes them',
+  brief: 'Arguments of the openstack client',
 } as const;
 
 export const openstackCommand = command<SpecFlag, string[]>({
-  brief: 'Run the stock client as administrator',
+  brief: 'Run the openstack client as administrator',
   usage: '[--spec SPEC] [--lab] -- WORD…',
   description: [
-    "Logs in with the cluster's own certificate authority. The exit status is that of the client. Where there is none, it is",
+    "Logs in with the cluster's own certificate authority. The exit status is that of the client. A missing client is",
     'installed from the packages of this machine, which needs root.',
   ].join('\n'),
   examples: [

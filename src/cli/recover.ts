@@ -20,26 +20,27 @@ const withoutFlag = {
   variadic: ',',
   optional: true,
   placeholder: 'HOST',
-  brief: 'Give this host up: what only it holds may be lost. Make sure that it is off',
+  brief: 'Recover without this host, which must be powered off; data that only it has may be lost',
 } as const;
 
 export const recoverCommand = command<RecoverFlags, [string]>({
-  brief: 'Bring a broken cluster back from what its hosts hold',
+  brief: 'Recover the cluster after lost quorum, a power cut or failed services',
   usage: '[--dry-run] [--without HOST]... [--yes] [--lab] [SPEC]',
   description: [
-    'Reads every host, says what it found and what it would do, and asks. Then step by step, each verified, Galera first:',
-    'the most advanced copy starts the cluster, when every member of the last primary component was read and none lives.',
-    'Then RabbitMQ, the addresses, OVN, Ceph, units that gave up and services that hang; on a healthy cluster nothing.',
-    'Data of members that lost are moved aside, not deleted. Killed half-way, it goes on when it is run again.',
-    'Exits 0 when all is healthy, 1 when it refused or something is left.',
+    'Inspects every host, shows its findings and its plan, and asks. Each step is verified. Galera comes first: when',
+    'no primary component exists and every member of the last one was read, the member with the highest seqno',
+    'bootstraps the cluster. RabbitMQ, VIPs, OVN, Ceph, failed units and hung services follow. A healthy cluster is',
+    'not changed.',
+    'The data of diverged members is moved aside, not deleted. If the command is interrupted, run it again to resume.',
+    'Exits 0 when the cluster is healthy, 1 when it refused or problems remain.',
   ].join('\n'),
   examples: [
     { command: 'hastack recover --dry-run', does: 'what happened, and what would be done' },
-    { command: 'hastack recover', does: 'repairs the real hosts of ./cluster.yaml, after a question' },
-    { command: 'hastack recover --without ctl3', does: 'ctl3 is lost: goes on with what the others hold' },
+    { command: 'hastack recover', does: 'repairs the real hosts of ./cluster.yaml, after confirmation' },
+    { command: 'hastack recover --without ctl3', does: 'ctl3 is lost: recovers from the data of the other hosts' },
   ],
   uses: ['lab', 'state', 'yes'],
-  flags: { dryRun: toggle('Say what was found and what would be done, and stop'), without: withoutFlag },
+  flags: { dryRun: toggle('Show the findings and the plan without changing anything'), without: withoutFlag },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: recover,
 });

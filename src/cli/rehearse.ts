@@ -27,7 +27,7 @@ const drillsFlag = {
 } as const;
 
 export const rehearseCommand = command<RehearseFlags, [string]>({
-  brief: 'Deploy, check, break and judge a twin of the cluster on this machine',
+  brief: 'Deploy, verify and drill the cluster on twins (containers on this machine)',
   usage: '[--keep] [--bare] [--drills NAME,...] [SPEC]',
   description: [
     'lab up, apply, status, verify, plan (must be empty), four drills, report, lab down. Needs root; this machine and',

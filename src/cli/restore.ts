@@ -20,15 +20,15 @@ interface RestoreFlags {
 }
 
 export const restoreCommand = command<RestoreFlags, [string]>({
-  brief: 'Bring a backup back onto the cluster',
+  brief: 'Restore a backup onto the cluster',
   usage: '--from DIR [--only PART,...] [--dry-run] [--lab] [SPEC]',
   description: [
-    'Checks the backup, brings it to the hosts and makes it ready while the cluster runs; then stops the services that use',
-    'the databases, puts everything in place, compares it with what was backed up, starts the services and waits until all',
-    'is healthy. Says first what it destroys, and asks. Killed half-way and run again it goes on where it stopped.',
-    'Parts: galera, keystone (its keys), rabbitmq, ovn-central, as deployed; all of them unless --only names some.',
-    "`--only state` fills an empty state directory with the operator's state and touches no host.",
-    'Without --yes it is refused where nobody can be asked.',
+    'Shows what it will destroy and asks; without a terminal it needs --yes. The backup is checked, uploaded and',
+    'prepared while the cluster runs. The services that use the databases are then stopped, the data is restored and',
+    'compared with the backup, and the services are started and checked. If the command is interrupted, run it again',
+    'to resume.',
+    'Parts: galera, keystone (its keys), rabbitmq and ovn-central, as deployed. --only selects some of them.',
+    '`--only state` restores into an empty state directory and contacts no host.',
   ].join('\n'),
   examples: [
     {

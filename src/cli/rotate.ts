@@ -18,25 +18,25 @@ interface RotateFlags {
 }
 
 export const rotateCommand = command<RotateFlags, [string]>({
-  brief: 'Renew certificates and keys while everything runs',
+  brief: 'Rotate certificates and Fernet keys without downtime',
   usage: '[--certificates] [--keys] [--password] [--yes] [--lab] [SPEC]',
   description: [
-    'Certificates and keys unless one is named. `apply` does the same by itself with what is due, `status` says when that is.',
-    'First all hosts are made as the spec says. Then services take up new certificates without a restart, members of a',
-    'quorum one at a time, and another key signs the tokens of Keystone. Tokens that users have stay valid.',
-    'All hosts must be there. Killed half-way, run it again, or `apply`.',
-    '--password gives the user admin another one: you are asked for it, or it is the first line of standard input. An empty one',
-    'is made up. Who is logged in as admin has to log in again; `hastack openrc` knows the new one.',
+    'Rotates both unless a flag selects one. `apply` also rotates whatever is due, and `status` shows the dates.',
+    'The spec is applied first. Services then reload their certificates without a restart, quorum members one at a',
+    'time, and Keystone gets a new primary Fernet key. Existing tokens stay valid.',
+    'All hosts must be reachable. If the command is interrupted, run it again, or run `apply`.',
+    '--password changes the password of the user admin. It is read from a prompt or from the first line of standard',
+    'input; an empty one is generated. Sessions of admin must log in again; `hastack openrc` prints the new password.',
   ].join('\n'),
   examples: [
-    { command: 'hastack rotate', does: 'renews certificates and keys of ./cluster.yaml, after a question' },
-    { command: 'hastack rotate --keys --yes', does: 'the keys of tokens only, from a script' },
-    { command: 'hastack rotate --password', does: 'another password of the administrator' },
+    { command: 'hastack rotate', does: 'renews certificates and keys of ./cluster.yaml, after confirmation' },
+    { command: 'hastack rotate --keys --yes', does: 'Fernet keys only, from a script' },
+    { command: 'hastack rotate --password', does: 'a new password for the administrator' },
   ],
   uses: ['lab', 'state', 'yes'],
   flags: {
     certificates: toggle('Only certificates'),
-    keys: toggle('Only the keys that sign tokens'),
+    keys: toggle('Only Fernet keys'),
     password: toggle('Only the password of the administrator'),
   },
   positional: { kind: 'tuple', parameters: [specArgument] },

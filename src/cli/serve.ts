@@ -25,13 +25,13 @@ const text = (placeholder: string, brief: string) =>
   ({ kind: 'parsed', parse: (value: string) => value, optional: true, placeholder, brief }) as const;
 
 export const serveCommand = command<ServeFlags, [string]>({
-  brief: 'Open the console: the cluster as a page',
+  brief: 'Start the web console',
   usage: '[--listen ADDRESS:PORT] [--certificate FILE --key FILE] [--keystone] [--lab] [SPEC]',
   description: [
-    'Prints links: each lets one browser in, once. The page says whether the cloud is safe now and what the loss of any',
-    'server would cost, and follows the cluster while it is open. Nobody else can reach it unless --listen says so;',
-    'then it speaks TLS, with your certificate or one of the cluster. Who has a link to act may also repair, drill,',
-    'update and reboot servers one by one, and start, stop and move instances. Ctrl-C ends it.',
+    'Prints single-use login links. The console shows live health and the impact of losing each server. It listens on',
+    "localhost; with --listen it uses TLS, with your certificate or one from the cluster's CA.",
+    'The role act may also repair, run drills, update and reboot servers one at a time, and start, stop and',
+    'live-migrate instances. Ctrl-C stops the console.',
   ].join('\n'),
   examples: [
     { command: 'hastack serve', does: 'on this machine only, port 8470' },
@@ -42,10 +42,10 @@ export const serveCommand = command<ServeFlags, [string]>({
   ],
   uses: ['lab', 'state'],
   flags: {
-    listen: text('ADDRESS:PORT', 'Where others reach it; 127.0.0.1:8470 unless given'),
+    listen: text('ADDRESS:PORT', 'Address to listen on; 127.0.0.1:8470 unless given'),
     certificate: text('FILE', 'With --listen: certificate and chain, PEM; one of the cluster unless given'),
     key: text('FILE', 'Its key, PEM'),
-    keystone: toggle('Let users of the cloud in too: admins of the project admin may act, its readers look'),
+    keystone: toggle('Also accept Keystone logins: admins of the project admin may act, its readers only view'),
     socket: { ...text('PATH', 'Listen there: how a console inside the lab is reached'), hidden: true },
   },
   positional: { kind: 'tuple', parameters: [specArgument] },

@@ -18,10 +18,10 @@ const file = (brief: string) =>
   ({ kind: 'parsed', parse: (text: string) => text, optional: true, placeholder: 'FILE', brief }) as const;
 
 export const simulateCommand = command<SimulateFlags, [string]>({
-  brief: 'Prove what every failure costs, before anything is installed',
+  brief: 'Predict the downtime of every failure, before anything is installed',
   usage: '[--failures 1|2] [--all] [--html FILE] [--svg FILE] [--layout FILE] [SPEC]',
   description: [
-    'For every failure (host, disk, NIC, switch, rack, power feed, process dead or frozen, things outside; with',
+    'For every failure (host, disk, NIC, switch, rack, power feed, process dead or frozen, external services; with',
     '--failures 2 every pair) and everything users do: unaffected, interrupted for about N seconds, or down, and why.',
     'Also services that this version does not deploy yet. Touches no host. Exits 1 when a promise of the spec is broken.',
   ].join('\n'),

@@ -20,17 +20,19 @@ export const statusCommand = command<StatusFlags, [string]>({
   brief: 'Show the live health of the cluster',
   usage: '[--watch] [--lab] [--limit HOST,…] [SPEC]',
   description: [
-    'Asks every host and changes nothing. Exits 1 when anything is not healthy, 3 when no host could be reached.',
-    '--watch goes on through any outage and says what went and what is back; Ctrl-C ends it, with 0.',
+    'Runs the health checks on every host and changes nothing. `hastack doctor SPEC` finds the cause of failing',
+    'checks.',
+    'Exits 1 when anything is unhealthy, 3 when no host could be reached.',
+    '--watch keeps running through an outage and prints each change; Ctrl-C ends it with exit code 0.',
   ].join('\n'),
   examples: [
     { command: 'hastack status', does: 'the real hosts of ./cluster.yaml' },
-    { command: 'hastack status --lab --watch', does: 'the twins, again and again until Ctrl-C' },
+    { command: 'hastack status --lab --watch', does: 'the twins, continuously until Ctrl-C' },
     { command: 'hastack status --watch >>outage.log', does: 'a line for every change' },
     { command: 'hastack status --watch --json', does: 'a JSON object per line, at least every five seconds' },
   ],
   uses: ['lab', 'state', 'limit'],
-  flags: { watch: toggle('Ask again every five seconds until it is interrupted') },
+  flags: { watch: toggle('Check every five seconds until interrupted') },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: showStatus,
 });

@@ -11,17 +11,18 @@ const ACTIONS = ['on', 'off'] as const;
 type Action = (typeof ACTIONS)[number];
 
 export const hostPowerCommand = command<NoFlags, [Action, string, string]>({
-  brief: 'Switch a host on or off through its board (BMC)',
+  brief: 'Power a host on or off through its BMC',
   usage: 'on|off [--yes] [--lab] HOST [SPEC]',
   description: [
-    'Returns when the board says that the host is on, or off. The board is in the spec (hosts.NAME.bmc), its password is kept',
-    'by `hastack state bmc`. off is a power cut: nothing is written back, and others take over what ran there. It asks before.',
+    'Returns when the BMC reports the new power state. The BMC is set in the spec (hosts.NAME.bmc); `hastack state',
+    'bmc` stores its password. `off` asks first, then cuts the power without a shutdown: services fail over to other',
+    'hosts.',
   ].join('\n'),
   examples: [
     { command: 'hastack host power on ctl3', does: 'after a drill that could not bring it back' },
     {
       command: 'hastack host power off ctl3',
-      does: 'makes sure that a lost host does not live, before `recover --without ctl3`',
+      does: 'makes sure that a lost host is off, before `recover --without ctl3`',
     },
   ],
   uses: ['lab', 'state', 'yes'],

@@ -15,20 +15,21 @@ interface ReplaceFlags {
 }
 
 export const hostReplaceCommand = command<ReplaceFlags, [string, string]>({
-  brief: 'Put a blank host in the place of a lost one',
+  brief: 'Replace a lost host with a freshly installed one',
   usage: '[--old-is-off] [--yes] [--lab] HOST [SPEC]',
   description: [
-    'The new host has the name, the addresses and a plain Debian; its ssh key is in the known hosts. The others must be well.',
-    'Shows one plan and asks. Then the others forget the lost member (RabbitMQ, OVN, Ceph, etcd) and the new host is deployed',
-    'as by `apply --limit HOST`. Killed half-way, it goes on when it is run again.',
-    'The old host must be off for good. Where its board cannot tell, it is asked; scripts say --old-is-off.',
+    'The new host needs the same name and addresses, a plain Debian, and its SSH host key in known_hosts. The other',
+    'hosts must be healthy. After showing its plan and asking, the command removes the lost member from RabbitMQ,',
+    'OVN, Ceph and etcd, and deploys the new host like `apply --limit HOST`. If it is interrupted, run it again to',
+    'resume.',
+    'The old host must stay powered off. If its BMC cannot confirm that, you are asked; scripts pass --old-is-off.',
   ].join('\n'),
   examples: [
     { command: 'hastack host replace ctl3', does: 'ctl3 was lost; a new machine with its addresses is on' },
     { command: 'hastack host replace --yes --old-is-off ctl3', does: 'the same from a script' },
   ],
   uses: ['lab', 'state', 'yes'],
-  flags: { oldIsOff: toggle('The old host is off and will not come back: I have made sure') },
+  flags: { oldIsOff: toggle('Confirm that the old host is powered off and will stay off') },
   positional: { kind: 'tuple', parameters: [hostArgument, specArgument] },
   run: replaceHost,
 });

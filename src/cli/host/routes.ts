@@ -4,6 +4,6 @@ import { hostPowerCommand } from './power.ts';
 import { hostReplaceCommand } from './replace.ts';
 
 export const hostRoutes = commandMap({
-  brief: 'Single hosts of the cluster: switch one on or off, replace a lost one',
+  brief: 'Power a host on or off, or replace a lost one',
   groups: { COMMANDS: { power: hostPowerCommand, replace: hostReplaceCommand } },
 });

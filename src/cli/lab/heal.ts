@@ -11,15 +11,15 @@ export const labHealCommand = command<HealFlags, [string]>({
   brief: 'Undo every fault of the lab',
   usage: '[--keep-off] [SPEC]',
   description: [
-    'Plugs cables in, ends partitions and loss, continues frozen processes, powers twins on, restarts what serves the lab.',
-    'What the services on the twins make of it is theirs: see `hastack status --lab`.',
+    'Restores links, ends partitions and packet loss, resumes frozen processes, powers twins on and restarts the',
+    "lab's helper services. Check with `hastack status --lab` whether the cluster has recovered.",
   ].join('\n'),
   examples: [
     { command: 'hastack lab heal', does: 'everything' },
     { command: 'hastack lab heal --keep-off', does: 'everything but the power of twins' },
   ],
   uses: ['state'],
-  flags: { keepOff: toggle('Leave twins off that are off') },
+  flags: { keepOff: toggle('Do not power twins on') },
   positional: { kind: 'tuple', parameters: [specArgument] },
   async run(call, spec) {
     const { heal } = await import('../../lab/heal.ts');

@@ -12,11 +12,11 @@ interface LossFlags extends SpecFlag, HealAfterFlag {
 }
 
 export const labLossCommand = command<LossFlags, [string, string, number]>({
-  brief: 'Lose packets of a twin on a network, or let them come late',
+  brief: 'Add packet loss or latency to a network of a twin',
   usage: '[--delay MS] [--jitter MS] [--for SECONDS] [--spec SPEC] HOST NETWORK PERCENT',
   description: [
-    'Packets are lost at random, in both directions, until `hastack lab heal`. Delays are those of each direction: an answer',
-    'takes twice as long.',
+    'Drops packets at random, in both directions, until `hastack lab heal`. The delay applies to each direction, so',
+    'the round-trip time grows by twice as much.',
   ].join('\n'),
   examples: [
     { command: 'hastack lab loss ctl1 data 5', does: 'every twentieth packet' },
@@ -26,8 +26,20 @@ export const labLossCommand = command<LossFlags, [string, string, number]>({
   flags: {
     spec: specFlag,
     for: healAfterFlag,
-    delay: { kind: 'parsed', parse: parseDelay, optional: true, placeholder: 'MS', brief: 'Milliseconds on the way' },
-    jitter: { kind: 'parsed', parse: parseDelay, optional: true, placeholder: 'MS', brief: 'So much more or less' },
+    delay: {
+      kind: 'parsed',
+      parse: parseDelay,
+      optional: true,
+      placeholder: 'MS',
+      brief: 'One-way delay in milliseconds',
+    },
+    jitter: {
+      kind: 'parsed',
+      parse: parseDelay,
+      optional: true,
+      placeholder: 'MS',
+      brief: 'Variation of the delay in milliseconds',
+    },
   },
   positional: {
     kind: 'tuple',

@@ -16,7 +16,7 @@ const groupArgument = {
 } as const;
 
 export const labPartitionCommand = command<PartitionFlags, [readonly string[], readonly string[]]>({
-  brief: 'Drop what two groups of twins say to each other',
+  brief: 'Partition the network between two groups of twins',
   usage: '[--one-way] [--network NETWORK] [--for SECONDS] [--spec SPEC] HOST,… HOST,…',
   description: [
     'Drops every frame between the two groups, on all networks or one; links stay up. `outside` stands for the operator.',

@@ -11,7 +11,7 @@ export const labPowerCommand = command<SpecFlag, [PowerAction, string]>({
   brief: 'Cut, restore or reset the power of a twin',
   usage: 'on|off|reset [--spec SPEC] HOST',
   description: [
-    'off is a power cut: the links go first, so that nothing says good-bye, then every process is gone at once.',
+    'off is a power cut: links go down first, so that peers get no TCP reset, then every process is killed.',
     'on and reset return when the twin can be reached again.',
   ].join('\n'),
   examples: [

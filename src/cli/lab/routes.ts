@@ -12,7 +12,7 @@ import { labUpCommand } from './up.ts';
 import { labWipeCommand } from './wipe.ts';
 
 export const labRoutes = commandMap({
-  brief: 'Twin hosts on this machine: boot, break, heal, remove',
+  brief: 'Manage twins: containers on this machine that stand in for the hosts',
   description:
     'Twins have the addresses of the spec in a network namespace of their own. They need root and Linux. Other commands act\non them with --lab.',
   groups: {

@@ -7,7 +7,8 @@ import type { SpecFlag } from './twins.ts';
 export const labShellCommand = command<SpecFlag, string[]>({
   brief: 'Open a root shell on a twin, or run a command there',
   usage: '[--spec SPEC] HOST [-- COMMAND…]',
-  description: 'Uses the out-of-band console, which no cut network takes away. The exit status is that of the command.',
+  description:
+    'Uses the out-of-band console, which works during network faults. The exit status is that of the command.',
   examples: [
     { command: 'hastack lab shell ctl1', does: 'a root shell' },
     { command: 'hastack lab shell ctl1 -- systemctl --failed', does: 'one command' },

@@ -18,7 +18,7 @@ export const labUpCommand = command<UpFlags, [string]>({
   description: [
     'Makes a network namespace with the networks of the spec and boots a twin of every host in it: a real systemd, the',
     'addresses of the spec, SSH with its own key. This machine and its networks stay as they are. Needs root.',
-    'Where twins differ from real servers is printed.',
+    '--verbose lists the settings in which twins differ from real servers.',
   ].join('\n'),
   examples: [
     { command: 'hastack lab up', does: 'twins of ./cluster.yaml, packages already in their image' },

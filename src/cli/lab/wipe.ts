@@ -4,7 +4,7 @@ import { hostArgument, openTwins, report, specFlag } from './twins.ts';
 import type { SpecFlag } from './twins.ts';
 
 export const labWipeCommand = command<SpecFlag, [string]>({
-  brief: 'Take a twin away with its disk, as a server that is lost for good',
+  brief: 'Delete a twin and its disk, to simulate a permanently lost server',
   usage: '[--spec SPEC] HOST',
   description: 'Its power is cut and its disk is deleted. `hastack lab up` then boots a blank machine of that name.',
   examples: [

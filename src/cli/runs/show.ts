@@ -27,7 +27,7 @@ export const runsShowCommand = command<NoFlags, [string, string]>({
   description: 'Every event with its time. --verbose also names each change.',
   examples: [
     { command: 'hastack runs show', does: 'the newest run' },
-    { command: 'hastack runs show 20261218-20', does: 'the one that began so' },
+    { command: 'hastack runs show 20261218-20', does: 'the run whose id has this prefix' },
     { command: 'hastack runs show last --json', does: 'with all events, diffs included' },
   ],
   uses: ['lab', 'state'],

@@ -9,18 +9,19 @@ import { prepareRun } from '../run-input.ts';
 import { specArgument } from '../spec-argument.ts';
 
 export const stateBmcCommand = command<NoFlags, [string]>({
-  brief: "Keep the password of the hosts' boards (BMC)",
+  brief: "Store the password of the hosts' BMCs",
   usage: '[--limit HOST] [--yes] [SPEC]',
   description: [
-    'With the boards, drills can cut the power and `recover` knows for sure that a host is off. The password is asked for, or',
-    'read from the first line of standard input; the user and address are in the spec (hosts.NAME.bmc). It is tried on each',
-    'board, one after the other, and kept encrypted with the other secrets. The first board that refuses it ends this, so',
-    'that no account is locked. A certificate that no known authority signed is shown, and from then on only that one is',
-    'accepted. Exit code 1 when a board did not let us in.',
+    'BMC access is needed for fencing, for power drills, and for `recover` to confirm that a host is off. The',
+    'password is read from a prompt or from the first line of standard input; user and address are in the spec',
+    '(hosts.NAME.bmc).',
+    'It is tested on one BMC at a time and stored encrypted with the other secrets. The first rejection stops the',
+    'command, to avoid account lockouts. A certificate from an unknown CA is shown, then pinned. Exits 1 when a BMC',
+    'login fails.',
   ].join('\n'),
   examples: [
-    { command: 'hastack state bmc', does: 'one password for all boards' },
-    { command: 'hastack state bmc --limit ctl3', does: 'another one for the board of ctl3' },
+    { command: 'hastack state bmc', does: 'one password for all BMCs' },
+    { command: 'hastack state bmc --limit ctl3', does: 'another one for the BMC of ctl3' },
     { command: 'pass show cloud/bmc | hastack state bmc --yes', does: 'from a password store' },
   ],
   uses: ['limit', 'yes', 'state'],

@@ -11,7 +11,7 @@ interface PullFlags {
 }
 
 export const statePullCommand = command<PullFlags, [string]>({
-  brief: "Bring the operator's state back from the control hosts",
+  brief: 'Restore the state directory from the control hosts',
   usage: '[--identity FILE] [--lab] [SPEC]',
   description: [
     'Every successful apply leaves an encrypted copy of secrets, spec and host keys on the control hosts. This writes the',
