@@ -58,7 +58,7 @@ it.each([
     }),
     says: ['Services are up, but ctl1 must not fail.', 'In maintenance: ctl2.'],
   },
-  { given: now({ verdict: 'lost', lost: [stops] }), says: ['No. ', 'Down for all users: logging in.'] },
+  { given: now({ verdict: 'lost', lost: [stops] }), says: ['Outage: ', 'Down for all users: logging in.'] },
   { given: now({ verdict: 'silent' }), says: ['Unknown. No server answers.', 'is not known here'] },
   {
     given: now({ verdict: 'no-address', vips: [{ name: 'public', address: '10.0.0.1', holders: ['a', 'b'] }] }),
