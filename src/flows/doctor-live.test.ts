@@ -60,6 +60,10 @@ it('shows why a unit last failed after a refused restart has overwritten its res
   expect(report({}, { ctl3 }).problems[0]?.evidence).toEqual([killed]);
 });
 
+it('does not call a host healthy whose units could not be read', () => {
+  expect(rules(report({}, { ctl1: parseVitals('', ['mariadb.service']) }))).toEqual(['live.units-unknown']);
+});
+
 it('claims no lost quorum when the checks only timed out', () => {
   expect(rules(report({ checks: red('galera', ALL, 'no answer within 20 s') }))).toEqual(['live.check-failed']);
 });
@@ -122,6 +126,7 @@ it('parses the state of a host', () => {
       { unit: 'b', state: 'frozen', result: 'success' },
       { unit: 'c', state: 'failed', result: 'exit-code' },
     ],
+    complete: true,
     failures: ['c.service: Failed'],
     full: ['/', '/var'],
     down: ['eno1'],

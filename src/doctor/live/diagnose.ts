@@ -30,7 +30,7 @@ export function diagnoseLive(state: LiveState): LiveReport {
 function explains({ components }: LiveState, cause: Symptom, effect: Symptom): boolean {
   const component = components.find(({ id }) => id === effect.component);
   if (component === undefined || effect.rule === 'live.fence-device') return false;
-  if (cause.component === undefined) return hostExplains(cause, effect, component);
+  if (cause.component === undefined) return cause.contained !== true && hostExplains(cause, effect, component);
   if (effect.rule === 'live.resource-failed') return covers(cause, effect.hosts);
   if (cause.component === effect.component) return cause.outage === true || covers(cause, effect.hosts);
   if (cause.contained === true) return false;

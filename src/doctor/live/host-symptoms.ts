@@ -9,6 +9,7 @@ export function hostSymptoms(state: LiveState): readonly Symptom[] {
     ...unreachable(state),
     ...present.flatMap((host) => networkFaults(state, host)),
     ...present.flatMap(({ name }) => fullDisks(state, name)),
+    ...present.flatMap(({ name }) => unreadUnits(state, name)),
     ...state.inMaintenance.map((host) => maintenance(state, host)),
   ];
 }
@@ -87,6 +88,21 @@ function fullDisks({ vitals, commands }: LiveState, host: string): readonly Symp
       { command: commands.hastack('recover'), does: 'restarts failed services once space is free' },
     ],
   }));
+}
+
+function unreadUnits({ vitals, commands }: LiveState, host: string): readonly Symptom[] {
+  if (vitals.get(host)?.complete === true) return [];
+  return [
+    {
+      rule: 'live.units-unknown',
+      severity: 'warning',
+      headline: `The state of the systemd units on ${host} could not be read`,
+      hosts: [host],
+      evidence: [],
+      steps: [{ command: commands.ssh(host, 'systemctl --failed'), does: 'lists failed units, if systemd answers' }],
+      contained: true,
+    },
+  ];
 }
 
 function maintenance({ commands }: LiveState, host: string): Symptom {

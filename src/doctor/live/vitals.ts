@@ -12,6 +12,8 @@ export interface UnitFault {
 }
 
 export interface Vitals {
+  /** systemd reported on every unit. */
+  readonly complete: boolean;
   readonly units: readonly UnitFault[];
   /** systemd's recent "Failed with result" lines, oldest first. A later start attempt overwrites a unit's own result. */
   readonly failures: readonly string[];
@@ -63,6 +65,7 @@ export function parseVitals(output: string, units: readonly string[]): Vitals {
     ([free, used = '', inodes]) => (Number(free) < FULL_KIB && Number.parseInt(used, 10) >= 99) || inodes === '100%',
   );
   return {
+    complete: blocks.length === units.length,
     units: units.flatMap((unit, index) => unitFault(unit, blocks[index] ?? '', frozen)),
     failures: rows('failure').map((words) => words.join(' ')),
     full: [...new Set(full.map((row) => row.slice(3).join(' ')))],
