@@ -274,6 +274,13 @@ describe('an obstacle', () => {
     expect(await plan('projects: { next: {} }')).toEqual(['blocked project algo-1']);
   });
 
+  it('is also the router of a project in its grace period, but not that of a project in the spec', async () => {
+    await apply(SHARED);
+    expect(await plan('graceDays: 7')).toEqual(['disable project p']);
+    await apply('projects: { p: { routers: { gate: {} } } }');
+    expect(names('networks')).toEqual([]);
+  });
+
   it('that shows only during a deletion stops nothing else either', async () => {
     await apply('projects: { old: {} }');
     cloud.fail(/DELETE .*projects\/[^/]+$/, 1);

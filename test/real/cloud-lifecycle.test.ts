@@ -78,11 +78,12 @@ describe.skipIf(TWINS === undefined)('objects of a cloud in use', { timeout: 15 
 
   it('keeps what a disabled project uses', async () => {
     await hastack('apply', 'graceDays: 7');
-    expect(await hastack('plan', 'graceDays: 7')).toMatch(/image life-blank: kept until[^]*nothing to change/);
+    expect(await hastack('plan', 'graceDays: 7')).toMatch(
+      /life-net: kept until[^]*image life-blank: kept until[^]*nothing to change/,
+    );
   });
 
   it('leaves a blocked project and a network with a foreign port, and deletes the rest', async () => {
-    await hastack('apply', `graceDays: 7\n${SHARED}`);
     const [parent, network] = [
       await find('identity', 'project', 'life-1'),
       await find('network', 'network', 'life-net'),

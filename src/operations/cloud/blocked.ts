@@ -46,8 +46,11 @@ export function withObstacles(plan: CloudPlan, obstacles: ReadonlyMap<string, re
   const removals = plan.changes.filter(isRemoval).filter(({ blocked }) => blocked === undefined);
   const leaving = new Set([...removals, ...plan.retained].map(({ found }) => found.id));
   const deleted = new Set(removals.filter(({ action }) => action === 'delete').map(({ found }) => found.id));
+  const unwanted = new Set([...plan.changes.filter(isRemoval), ...plan.retained].map(({ found }) => found.id));
+  const counts = ({ detachable, goesWith }: Obstacle): boolean =>
+    detachable !== true || goesWith.some((id) => unwanted.has(id));
   const remaining = ({ found }: Removal, gone: ReadonlySet<string>): readonly Obstacle[] =>
-    (obstacles.get(found.id) ?? []).filter(({ goesWith }) => !goesWith.some((id) => gone.has(id)));
+    (obstacles.get(found.id) ?? []).filter(counts).filter(({ goesWith }) => !goesWith.some((id) => gone.has(id)));
   const stuck = removals.find((removal) => removal.action === 'delete' && remaining(removal, deleted).length > 0);
   if (stuck === undefined) return plan;
   const { found } = stuck;

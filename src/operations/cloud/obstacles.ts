@@ -14,6 +14,8 @@ export interface Obstacle {
   readonly text: string;
   /** Ids of the objects whose deletion also removes the obstacle. */
   readonly goesWith: readonly string[];
+  /** hastack detaches it, unless its project has left the spec and must stay intact for now. */
+  readonly detachable?: boolean;
 }
 
 type Reader = Pick<Making, 'session' | 'mark' | 'signal'>;
@@ -38,7 +40,7 @@ export async function obstaclesTo(
 
 /** Reads again just before a deletion: an earlier one may have failed, or a user may have been quicker. */
 export async function assertUnused(reader: Reader, found: Pick<FoundObject, 'kind' | 'id'>): Promise<void> {
-  const [first] = await obstaclesTo(reader, found);
+  const first = (await obstaclesTo(reader, found)).find(({ detachable }) => detachable !== true);
   if (first !== undefined) throw new Error(first.text);
 }
 
@@ -114,8 +116,12 @@ async function portsInUse(
   for (const port of ports) {
     // oxlint-disable-next-line no-await-in-loop
     const { name, project, detachable } = await userOf(reader, port);
-    if (!detachable || within !== undefined)
-      obstacles.push({ text: `${name} uses ${what}`, goesWith: [port.device_id, project] });
+
+    obstacles.push({
+      text: `${name} uses ${what}`,
+      goesWith: [port.device_id, project],
+      detachable: detachable && within === undefined,
+    });
   }
   return obstacles;
 }
