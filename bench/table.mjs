@@ -1,6 +1,6 @@
 // Writes the tables of the benches into documents, between the marks `<!-- bench:NAME -->` and `<!-- /bench -->`, from
 // the last complete series in bench/results. Never written by hand.
-//   node bench/table.mjs [--check] [FILE...]     FILE: default bench/README.md and README.md
+//   node bench/table.mjs [--check] [FILE...]     FILE: default docs/reference/measurements.md
 // Without results a table says so. --check writes nothing and fails when a document is stale.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
@@ -27,7 +27,7 @@ const { values, positionals } = parseArgs({ allowPositionals: true, options: { c
 
 function main() {
   const stale = [];
-  for (const file of positionals.length > 0 ? positionals : ['bench/README.md', 'README.md']) {
+  for (const file of positionals.length > 0 ? positionals : ['docs/reference/measurements.md']) {
     if (!existsSync(file)) continue;
     const before = readFileSync(file, 'utf8');
     const after = before.replaceAll(MARKED, (_old, name) => text(name));
@@ -76,7 +76,7 @@ function noopTable(lines) {
     row(['---', '--:', '--:', '--:', '--:', '--:', '--:']),
     ...rows,
     '',
-    `Ratio of the medians: **${summary.ratio.toFixed(1)}** (wanted: at least ${summary.threshold}). ${hosts} twins of \`${what.spec}\`, ${runsOf(lines)} runs of each in turn, nothing changed in any; ${what.ansible.tasks} tasks of ansible-core ${what.ansible.version}. ${where(what)}`,
+    `Ratio of the medians: **${summary.ratio.toFixed(1)}**. ${hosts} twins of \`${what.spec}\`, ${runsOf(lines)} runs each; ${what.ansible.tasks} tasks of ansible-core ${what.ansible.version}. ${where(what)}`,
   ];
 }
 
@@ -97,9 +97,7 @@ function growthTable(lines) {
   const ratio =
     summary.ratio === undefined
       ? []
-      : [
-          `t(${summary.threshold.to}) / t(${summary.threshold.from}) = **${summary.ratio.toFixed(1)}** (wanted: at most ${summary.threshold.ratio}).`,
-        ];
+      : [`t(${summary.threshold.to}) / t(${summary.threshold.from}) = **${summary.ratio.toFixed(1)}**.`];
   return [
     row(['hosts', 'median', 'best to worst', 'CPU, deployer', 'peak memory', 'memory of a twin']),
     row(['--:', '--:', '--:', '--:', '--:', '--:']),
@@ -153,7 +151,7 @@ function fuzzTable(lines) {
   const failed = lines.flatMap((line) => line.failed).length;
   const slowest = Math.max(...lines.map((line) => line.slowest.milliseconds ?? 0));
   return [
-    `**${files.toLocaleString('en')}** damaged files, ${failed} failed; the slowest took ${slowest} ms of processor time.`,
+    `**${files.toLocaleString('en')}** damaged files, ${failed} failed; the slowest took ${slowest} ms of CPU time.`,
   ];
 }
 
@@ -176,18 +174,18 @@ function doctorTable(lines) {
     ]);
   });
   return [
-    row(['', 'log', 'median', 'processor time', 'speed', 'peak memory']),
+    row(['', 'log', 'median', 'CPU time', 'speed', 'peak memory']),
     row(['---', '--:', '--:', '--:', '--:', '--:']),
     ...rows,
     '',
-    `The doctor takes **${summary.ratio.hints.toFixed(1)}** times the processor time of \`grep\`, with ${summary.patterns} signatures. One line in ${summary.oneEventIn} is an event. ${made(summary)}`,
+    `\`doctor\` takes **${summary.ratio.hints.toFixed(1)}** times the CPU time of \`grep\`, with ${summary.patterns} signatures. One line in ${summary.oneEventIn} is an event. ${made(summary)}`,
   ];
 }
 
 function auditTable(lines) {
   const runs = lines.filter(({ kind }) => kind === 'run');
   return [
-    row(['', 'median', 'best to worst', 'processor time', 'peak memory']),
+    row(['', 'median', 'best to worst', 'CPU time', 'peak memory']),
     row(['---', '--:', '--:', '--:', '--:']),
     ...runs.map(({ name, wall, best, worst, seconds: time, mebibytes }) =>
       row([
@@ -206,7 +204,7 @@ function auditTable(lines) {
 function cloudTable([summary]) {
   const { projects, ports, requests, pause, seconds: time, cpuSeconds, mebibytes } = summary;
   return [
-    row(['projects', 'ports', 'requests', 'time', 'processor time', 'peak memory']),
+    row(['projects', 'ports', 'requests', 'time', 'CPU time', 'peak memory']),
     row(['--:', '--:', '--:', '--:', '--:', '--:']),
     row([
       ...[projects, ports, requests].map(String),
@@ -215,7 +213,7 @@ function cloudTable([summary]) {
       `${Math.round(mebibytes)} MiB`,
     ]),
     '',
-    `Wanted: 30 s, 300 MiB. Each answer took ${pause} ms and what the made-up cloud needed. ${made(summary)}`,
+    `The mock adds ${pause} ms to each response. ${made(summary)}`,
   ];
 }
 
@@ -226,7 +224,7 @@ function fieldTable(lines) {
   return [
     row(['', 'cases', 'when they were added', 'now']),
     row(['---', '--:', '--:', '--:']),
-    row(['faults whose cause stands in the first screen', String(faults), share(foundAtFirst), share(found)]),
+    row(['faults whose cause is on the first screen', String(faults), share(foundAtFirst), share(found)]),
     row([
       `of these the newest, added on ${latest.added} after all rules`,
       String(latest.faults),
@@ -234,7 +232,7 @@ function fieldTable(lines) {
       '',
     ]),
     row(['and named only among the similar messages', '', share(latest.listedAtFirst ?? 0, latest.faults), '']),
-    row(['sound ones with a critical finding', String(sound), String(falseAtFirst), String(falseAlarms)]),
+    row(['healthy inputs with a critical finding', String(sound), String(falseAtFirst), String(falseAlarms)]),
     '',
     made(summary),
   ];
@@ -278,7 +276,7 @@ function simulateTable(lines) {
     row(['---', '--:', '--:', '--:', '--:', '--:', '--:', '--:', '--:']),
     ...rows,
     '',
-    `The whole command for the smallest of them, \`hastack simulate --failures 2\` from start to end: **${seconds(command.seconds)}**, ${seconds(command.cpuSeconds)} CPU (wanted: about 1 s). ${where(summary, '')}${busy(summary)}`,
+    `The whole command for the smallest of them, \`hastack simulate --failures 2\` from start to end: **${seconds(command.seconds)}**, ${seconds(command.cpuSeconds)} CPU. ${where(summary, '')}${busy(summary)}`,
   ];
 }
 

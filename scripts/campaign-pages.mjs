@@ -1,5 +1,5 @@
 // Writes docs/reference/campaigns.md from campaigns/*.jsonl: what was measured again and again, when, with which
-// versions and which command. --check: only says whether the page is up to date.
+// versions and which command; and the failover table of the measurements page. --check: only says whether they are up to date.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -7,6 +7,22 @@ import { counted, figures, readLines } from './campaign-results.mjs';
 
 const DIRECTORY = 'campaigns';
 const PAGE = 'docs/reference/campaigns.md';
+const MEASUREMENTS = 'docs/reference/measurements.md';
+const MARKED = /(?<=<!-- campaigns:failover -->\n)[^]*?(?=<!-- \/campaigns -->)/;
+const HEADLINE_DRILLS = [
+  'vip-holder-off',
+  'galera-writer-off',
+  'haproxy-killed',
+  'rabbitmq-leader-off',
+  'rabbitmq-partition',
+  'rolling-reboot',
+];
+const HEADLINE_PROBES = {
+  'http-get': 'API reads',
+  'token-issue': 'Logins',
+  'mariadb-set': 'Database writes',
+  'rabbitmq-publish': 'Messages',
+};
 
 function page() {
   const names = readdirSync(DIRECTORY, { withFileTypes: true })
@@ -22,11 +38,12 @@ function page() {
   return [
     '# Campaigns',
     '',
-    'Written by `node scripts/campaign-pages.mjs` from the runs in `campaigns/`; do not edit. Each was made with',
-    '`npm run campaign NAME` on the twins of `examples/three-controllers.yaml`, or of the spec before the slash in its name. They were',
-    'up and healthy, on a machine with two cores and nothing beside it. Seconds are the longest time in which no request that was sent succeeded; for',
-    '`mariadb-set` the longest time without an acknowledged row. A run is discarded, and made up for, when the control probe',
-    'shows that the machine itself was held up. A run without `--strict` passes with up to three times its limits.',
+    '<!-- Generated from campaigns/ by `node scripts/campaign-pages.mjs`; do not edit. -->',
+    '',
+    'The drill results behind the [measurements](measurements.md). Each campaign is `npm run campaign NAME` on healthy twins of',
+    '`examples/three-controllers.yaml`, or of the spec before the slash in its name, on an otherwise idle 2-core machine.',
+    'Times are the longest period without a successful request; for `mariadb-set`, without an acknowledged row. A run is discarded',
+    'and repeated when the control probe stalls. A run without `--strict` passes with up to three times its limits.',
     '',
     ...overview(names),
     ...names.flatMap((name) => section(name, readLines(join(DIRECTORY, `${name}.jsonl`)))),
@@ -38,7 +55,7 @@ const COLUMNS = ['http-get', 'token-validate', 'token-issue', 'mariadb-set', 'ra
 /** One line each: what the worst run cost, and how long the part took to come back. */
 function overview(names) {
   return [
-    `| Drill | Passed | Rows lost | ${COLUMNS.join(' | ')} | healed after |`,
+    `| Drill | Passed | Rows lost | ${COLUMNS.join(' | ')} | healthy after |`,
     `|---|---|---|${COLUMNS.map(() => '---|').join('')}---|`,
     ...names.map((name) => {
       const lines = readLines(join(DIRECTORY, `${name}.jsonl`));
@@ -53,12 +70,12 @@ function overview(names) {
       ].join(' | ');
     }),
     '',
-    'Seconds, of the worst run. `power-cut-staggered-runbook` is no drill of hastack: it shows what a recipe that many follow',
-    'after a power cut loses, where `recover` loses nothing. The seconds of both `power-cut-staggered` campaigns end when the',
-    'power returned; those of `power-cut-total` count until users were served again, as reports do now.',
-    '`pair-unflushed` must fail: it is the control for flushing at commit. The runs of `pair/mirror-both-off` had a second lab',
-    'beside them; in the first of `newer-first` the server had not yet gone on alone when it was cut, and so waited.',
-    'Runs before 2026-12-18 were made while dead hosts were given up later (`docs/design/0032`).',
+    'Times are seconds, from the worst run.',
+    '',
+    '- `power-cut-staggered-runbook` (a common manual procedure) and `pair-unflushed` (no flush at commit) are negative controls and must fail.',
+    '- Probe times of `power-cut-staggered` end when power returns; those of `power-cut-total` end when users are served again.',
+    '- `pair/mirror-both-off` shared the machine with a second lab. In the first `newer-first` run the server lost power before it',
+    '  had continued alone, so it waited for its peer.',
     '',
   ];
 }
@@ -93,10 +110,25 @@ function section(name, lines) {
   ];
 }
 
-const text = page();
-if (process.argv.includes('--check')) {
-  if (readFileSync(PAGE, 'utf8') !== text) {
-    console.error(`${PAGE} is out of date: node scripts/campaign-pages.mjs`);
+function failoverTable() {
+  const probes = Object.keys(HEADLINE_PROBES);
+  const rows = HEADLINE_DRILLS.map((name) => {
+    const lines = readLines(join(DIRECTORY, `${name}.jsonl`));
+    const worst = new Map(figures(lines).map((each) => [each.probe, each.worst.toFixed(1)]));
+    return [`[${name}](campaigns.md#${name})`, counted(lines).length, ...probes.map((probe) => worst.get(probe) ?? '')];
+  });
+  const head = [
+    ['Drill', 'Runs', ...Object.values(HEADLINE_PROBES)],
+    ['---', '--:', ...probes.map(() => '--:')],
+  ];
+  return `\n${[...head, ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}\n`;
+}
+
+const pages = { [PAGE]: page(), [MEASUREMENTS]: readFileSync(MEASUREMENTS, 'utf8').replace(MARKED, failoverTable) };
+for (const [file, text] of Object.entries(pages)) {
+  if (!process.argv.includes('--check')) writeFileSync(file, text);
+  else if (readFileSync(file, 'utf8') !== text) {
+    console.error(`${file} is out of date: node scripts/campaign-pages.mjs`);
     process.exitCode = 1;
   }
-} else writeFileSync(PAGE, text);
+}

@@ -25,63 +25,61 @@ const [{ cellText, minutesText, percent }, { pairsOfFailures }, { matrixRows }] 
 ]);
 
 const FOR_WHOM = {
-  'three-controllers': 'Most clouds: three servers for the control plane, compute hosts beside them as needed.',
-  'two-node-drbd':
-    'Two servers and a small third machine. Cheap, and everything that fails over is fenced and started again: half a minute, not seconds.',
-  'load-balancer-pair':
-    'Many users or strict networks: the balancers take the load and the exposure from the controllers.',
-  'pacemaker-all': 'Instances that must run again elsewhere when their host dies, by people who know Pacemaker.',
-  'split-plane': 'Two controllers only, and network hosts that are there anyway.',
-  ceph: 'Images and volumes that survive the loss of any host.',
-  'three-plus-2n': 'Maintenance without fear: one controller is away, another may still fail.',
+  'three-controllers': 'This layout suits most clouds. Add compute hosts as needed.',
+  'two-node-drbd': 'This layout needs the least hardware, but each failover requires fencing and a service restart.',
+  'load-balancer-pair': 'Use this layout for many users, or to keep the controllers off the public network.',
+  'pacemaker-all': 'Use this layout when instances must restart on another host after a failure.',
+  'split-plane': 'Use this layout when you have only two controllers, plus dedicated network hosts.',
+  ceph: 'Use this layout to keep storage load off the controllers.',
+  'three-plus-2n': 'This layout survives a controller failure while another controller is in maintenance.',
 };
 
 /** What comes with the shape: no option of a spec of this shape takes it away. */
 const INHERENT = {
   'three-controllers': [
-    'Two of the three controllers must live: losing any two stops everything that is asked of the control plane.',
-    'One database member takes the writes: when it dies, commits wait for its eviction, whoever else lives.',
-    'With two power feeds one of them feeds two controllers; a third feed, or hosts with two supplies, changes that.',
+    'Quorum needs two of the three controllers. Losing two stops the control plane.',
+    'Galera has one writer. When it fails, commits wait until it is evicted.',
+    'With two power feeds, one feeds two controllers. Use a third feed or dual power supplies.',
   ],
   'two-node-drbd': [
-    'Whatever is active runs on one server: its loss is half a minute of starting things elsewhere, never a moment.',
-    'Nothing is started elsewhere before the lost server is known to be off: what takes its board with it (rack, feed) stops the cluster.',
-    'The quorum device is the third vote: without it the pair survives one failure and cannot tell a dead peer from a cut wire.',
-    'The disks of all instances are on the mirror: while it moves, those of the other server wait for them too ([the guide](../two-servers.md)).',
+    'Stateful services run on one server. Failover takes half a minute or more.',
+    'Failover waits for fencing. A rack or power failure that also takes the BMC down stops the cluster.',
+    'The quorum device is the third vote. Without it, a server cannot tell a failed peer from a failed link.',
+    'All instance disks are on the DRBD volume, so failover also pauses I/O on the surviving server. See [Two servers](../two-servers.md).',
   ],
   'load-balancer-pair': [
-    'Everything comes through two hosts: both balancers away is all away, however many controllers live.',
-    'Two of the three controllers must live.',
+    'Losing both load balancers takes all APIs down, even with healthy controllers.',
+    'Quorum needs two of the three controllers.',
   ],
   'pacemaker-all': [
-    'Two keepers to understand: systemd restarts a process that died, Pacemaker whatever systemd has given up.',
-    'A rack or feed that takes the boards with it stops what would have to be fenced.',
-    'An instance is started elsewhere only when its host is known to be off.',
+    'Two layers restart services: systemd restarts a crashed process, and Pacemaker restarts a unit that systemd has marked failed.',
+    'A rack or power failure that also takes the BMCs down blocks fencing, and any failover that depends on it.',
+    'Instances are evacuated only after their host is fenced. See the [limits of instance HA](../instance-ha.md#limits).',
   ],
   'split-plane': [
-    'Two of the three members are on controllers: both controllers away is the database away.',
-    'A network host carries a member as well as traffic: one failure hits both planes.',
+    'The controllers hold two of the three Galera members. Losing both stops the database.',
+    'One network host also holds a quorum member, so its failure affects both the control plane and the data plane.',
   ],
   ceph: [
-    'Three copies on three hosts, two needed to write: any two storage hosts away stop all disks.',
-    'Every write waits for the network of the storage hosts: it is one thing that fails.',
+    'Ceph keeps three replicas and needs two to write. Losing two storage hosts stops all disk I/O.',
+    'Every write crosses the storage network, which is a single point of failure.',
   ],
   'three-plus-2n': [
-    'Five controllers survive two; the networks, and with two power feeds one of them, are still shared by a majority.',
+    'Five controllers survive two failures. A majority still shares each network and, with two power feeds, one feed.',
   ],
 };
 
 const KINDS = {
-  host: 'a host without power',
-  isolated: 'a host without any network',
-  nic: 'an interface',
-  disk: 'a disk',
-  process: 'a process that dies',
-  frozen: 'a process that hangs',
-  rack: 'a rack',
-  power: 'a power feed',
-  network: 'a whole network',
-  external: 'something outside',
+  host: 'Host power loss',
+  isolated: 'Host isolation',
+  nic: 'NIC',
+  disk: 'Disk',
+  process: 'Process crash',
+  frozen: 'Process hang',
+  rack: 'Rack',
+  power: 'Power feed',
+  network: 'Whole network',
+  external: 'External dependency',
 };
 
 const ROWS = ['host', 'nic', 'disk', 'network', 'rack', 'power', 'external'];
@@ -120,9 +118,12 @@ function page(preset) {
     '',
     `${preset.title}. ${FOR_WHOM[preset.name] ?? ''}`,
     '',
-    '## Shape',
+    'All times are predictions of [`hastack simulate`](../simulate.md), whose page defines the capabilities. They exclude the',
+    '[known failover faults](../limits.md#known-failover-faults).',
     '',
-    `![Who does what](../../images/${preset.name}.svg)`,
+    '## Topology',
+    '',
+    `![Hosts and their roles](../../images/${preset.name}.svg)`,
     '',
     ...note,
     ...report.topology.hosts.map(
@@ -132,7 +133,7 @@ function page(preset) {
           .join(', ')})`,
     ),
     ...report.topology.vips.map(
-      ({ name, network, holders }) => `- VIP ${name} on ${network}: first on ${holders.join(', then ')}`,
+      ({ name, network, holders }) => `- VIP ${name} on ${network}: preferred holder ${holders.join(', then ')}`,
     ),
     '',
     ...survivedLines(report),
@@ -148,7 +149,12 @@ function page(preset) {
 function auditLines({ inherent = {} }) {
   const rules = Object.entries(inherent);
   if (rules.length === 0) return [];
-  return ['## What `hastack audit` says of it', '', ...rules.map(([rule, reason]) => `- ${rule}: ${reason}`), ''];
+  return [
+    '## Expected audit findings',
+    '',
+    ...rules.map(([rule, reason]) => `- \`hastack audit --explain ${rule}\`: ${reason}`),
+    '',
+  ];
 }
 
 const line = (cells) => `| ${cells.join(' | ')} |`;
@@ -159,12 +165,12 @@ function failureLines(report) {
     .map(({ names, cells }) => ({ names: names.filter((name) => ROWS.includes(name.split('/')[0])), cells }))
     .filter(({ names, cells }) => names.length > 0 && cells.some((cell) => cell !== cellText()));
   return [
-    '## What single failures cost',
+    '## Downtime per failure',
     '',
-    'The worst first. Seconds, minutes: for about so long some requests, or all, wait or fail. A dot: nobody notices. Processes that die or',
-    'freeze are in `hastack simulate`.',
+    'The worst failures come first. A time is how long some or all requests wait or fail; a dot means no effect.',
+    '`hastack simulate` also lists process crashes and hangs.',
     '',
-    line(['fails', ...caps]),
+    line(['Failure', ...caps]),
     line(['---', ...caps.map(() => '---')]),
     ...rows.map(({ names, cells }) => line([names.map((name) => `\`${name}\``).join(', '), ...cells])),
     '',
@@ -199,14 +205,23 @@ function survivedLines(report) {
     const some = survived.length > 3 ? `${survived.length} of ${all.length}` : `only ${names.join(', ')}`;
     const which = survived.length === all.length ? `any of ${all.length}` : some;
     const parts = [...new Set(felt.flatMap(([name, { state }]) => (state === 'down' ? [name] : [])))];
-    const cost = worst === undefined ? 'nobody waits' : `at worst ${worst[0]} for about ${cellText(worst[1])}`;
-    return [`- ${title} (${which}): ${cost}${parts.length === 0 ? '' : `; a part is down of ${parts.join(', ')}`}`];
+    const cost = worst === undefined ? 'none' : `${cellText(worst[1])} (${worst[0]})`;
+    return [line([title, which, cost, parts.join(', ')])];
   });
-  return ['## What it survives', '', 'Nothing goes down for everybody when this fails alone:', '', ...lines, ''];
+  return [
+    '## Tolerated failures',
+    '',
+    'None of these failures alone takes a capability down for all users.',
+    '',
+    line(['Failure', 'Tolerated', 'Longest interruption', 'Down for some users']),
+    line(['---', '---', '---', '---']),
+    ...lines,
+    '',
+  ];
 }
 
 function inherentLines(preset) {
-  return ['## Inherent to the shape', '', ...INHERENT[preset.name].map((each) => `- ${each}`), ''];
+  return ['## Limits of this layout', '', ...INHERENT[preset.name].map((each) => `- ${each}`), ''];
 }
 
 function weaknessLines(report) {
@@ -215,22 +230,22 @@ function weaknessLines(report) {
       `- ${capabilities.join(', ')}: ${count}, for example ${examples.map((each) => `\`${each}\``).join(', ')}`,
   );
   return [
-    '## What it does not survive',
+    '## Single points of failure',
     '',
     ...(report.singlePointsOfFailure.length === 0
-      ? ['Nothing.']
+      ? ['None.']
       : report.singlePointsOfFailure.map(
           ({ element, capabilities }) => `- \`${element}\`: ${capabilities.join(', ')}`,
         )),
     '',
-    '## What two failures take down that neither does alone',
+    '## Outages that need two failures',
     '',
-    ...(pairs.length === 0 ? ['Nothing.'] : pairs),
+    ...(pairs.length === 0 ? ['None.'] : pairs),
     '',
     ...(report.brokenPromises.length === 0
       ? []
       : [
-          '## Promises at risk',
+          '## Availability targets at risk',
           '',
           ...report.brokenPromises.map(({ message, remediation }) => `- ${message} ${remediation}`),
           '',
@@ -238,11 +253,11 @@ function weaknessLines(report) {
     ...(report.capacity.length === 0
       ? []
       : [
-          '## Room for the instances',
+          '## Spare compute capacity',
           '',
           ...report.capacity.map(
             ({ failed, left, computeHosts, fillAtMost }) =>
-              `- without \`${failed}\`: ${left} of ${computeHosts} compute hosts${left === 0 ? '' : `; fill them to ${percent(fillAtMost)} at most`}`,
+              `- Without \`${failed}\`: ${left} of ${computeHosts} compute hosts left${left === 0 ? '' : `; keep utilisation at or below ${percent(fillAtMost)}`}`,
           ),
           '',
         ]),
@@ -252,9 +267,9 @@ function weaknessLines(report) {
 function estimateLines(report) {
   const caps = report.capabilities;
   return [
-    '## Expected time without it',
+    '## Estimated yearly downtime',
     '',
-    line(['capability', 'per year', 'low to high']),
+    line(['Capability', 'Expected', 'Range']),
     line(['---', '---', '---']),
     ...caps.flatMap((capability) => {
       const each = report.availability[capability]?.minutesPerYear;
@@ -266,7 +281,7 @@ function estimateLines(report) {
     ...(report.notOffered.length === 0
       ? []
       : [
-          `Not judged: ${[...new Set(report.notOffered.map(({ why }) => why))]
+          `Not evaluated: ${[...new Set(report.notOffered.map(({ why }) => why))]
             .map(
               (why) =>
                 `${report.notOffered

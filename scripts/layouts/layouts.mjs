@@ -10,7 +10,7 @@ import { readFileSync } from 'node:fs';
 export const LAYOUTS = [
   {
     name: 'three-controllers',
-    title: 'Three controllers that also keep the data, two compute hosts',
+    title: 'Three controllers with Ceph, two compute hosts',
     spec: 'examples/five-servers.yaml',
     drills: ['vip-holder-off', 'galera-writer-off', 'compute-off'],
   },
@@ -47,31 +47,31 @@ export const LAYOUTS = [
   },
   {
     name: 'pacemaker-all',
-    title: 'Pacemaker on three controllers, instances that run again elsewhere',
+    title: 'Pacemaker on three controllers, with instance HA',
     spec: 'examples/pacemaker-all.yaml',
     drills: ['compute-lost', 'vip-holder-off'],
   },
   {
     name: 'two-node-drbd',
-    title: 'Two servers with mirrored disks, each of which does everything, and a witness',
+    title: 'Two hyperconverged servers with DRBD, and a quorum device',
     spec: 'examples/two-node-drbd.yaml',
     drills: ['mirror-share-moved', 'server-lost'],
   },
   {
     name: 'own-kernels',
-    title: 'Volumes of LVM over iSCSI, images on NFS, routers on the compute hosts with Open vSwitch in the kernel',
+    title: 'LVM volumes over iSCSI, images on NFS, routers on the compute hosts with Open vSwitch in the kernel',
     spec: 'campaigns/own-kernels.yaml',
     drills: ['galera-writer-killed'],
   },
   {
     name: 'three-servers',
-    title: 'Three servers, each of which does everything',
+    title: 'Three hyperconverged servers',
     init: ['--servers', '3', '--yes'],
     drills: ['vip-holder-off', 'storage-host-off'],
   },
   {
     name: 'eight-servers',
-    title: 'Three servers that run the cloud and keep its data, five for instances',
+    title: 'Three controllers with Ceph, five compute hosts',
     init: ['--servers', '8', '--yes'],
     drills: ['vip-holder-off', 'compute-off'],
   },

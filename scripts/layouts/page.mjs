@@ -4,11 +4,12 @@ import { LAYOUTS } from './layouts.mjs';
 /** `results`: by the name of the layout; one that was not rehearsed has none. */
 export function pageText(results) {
   return [
-    '# Layouts, rehearsed',
+    '# Layout rehearsals',
     '',
-    'Written by `npm run layouts` from the results in `campaigns/layouts/`; do not edit. Each layout is deployed to twins as',
-    '`hastack init` writes it, used as a user of the cloud does (`verify`), planned again (nothing may be left to change), and',
-    'loses the part that its shape is about.',
+    '<!-- Generated from campaigns/layouts/ by `npm run layouts`; do not edit. -->',
+    '',
+    'The rehearsal results behind the [measurements](measurements.md). `npm run layouts` deploys each layout to twins, runs `verify`,',
+    'checks that a second plan is empty, and drills the failures that the layout is designed to survive.',
     '',
     '| Layout | Deployed in | `verify` | Plan afterwards | Drills passed | Rehearsed |',
     '|---|--:|---|---|--:|---|',

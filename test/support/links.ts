@@ -11,3 +11,25 @@ export function linkedFiles(page: string, markdown: string): string[] {
   });
   return targets;
 }
+
+/** The links of a page whose `#fragment` matches no heading of their target. */
+export function brokenAnchors(page: string, read: (path: string) => string): string[] {
+  const broken: string[] = [];
+  void walkTokens(lexer(read(page)), (token) => {
+    if (token.type !== 'link') return;
+    const [target = '', anchor] = (token['href'] as string).split('#');
+    if (anchor === undefined || /^[a-z]+:/.test(target)) return;
+    const markdown = read(target === '' ? page : join(dirname(page), target));
+    if (!anchorsOf(markdown).includes(anchor)) broken.push(`${page}: ${target}#${anchor}`);
+  });
+  return broken;
+}
+
+function anchorsOf(markdown: string): string[] {
+  return [...markdown.matchAll(/^#+ (.*)/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  );
+}

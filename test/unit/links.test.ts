@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { linkedFiles } from '../support/links.js';
+import { brokenAnchors, linkedFiles } from '../support/links.js';
 
 describe('the pages of the manual', () => {
   it('link to files that are there', () => {
@@ -11,6 +11,12 @@ describe('the pages of the manual', () => {
     );
     expect(links.length).toBeGreaterThan(100);
     expect(links.filter(({ file }) => !existsSync(file))).toEqual([]);
+  });
+
+  it('link to headings that exist', () => {
+    const pages = execFileSync('git', ['ls-files', '*.md'], { encoding: 'utf8' }).trim().split('\n');
+    expect(pages.flatMap((page) => brokenAnchors(page, (path) => readFileSync(path, 'utf8')))).toEqual([]);
+    expect(brokenAnchors('a.md', () => '# One, two\n\n[a](#one-two) [b](b.md#three)')).toEqual(['a.md: b.md#three']);
   });
 
   it('link to nothing in their code', () => {
