@@ -33,7 +33,7 @@ const INLINE_SPEC = new RegExp(`^(?:(?:${SECTIONS}): \\{|(?:${SERVICES}): (?:\\{
 const SERVICE_KEY = new RegExp(`^(?:${SERVICES}):`);
 const FOREIGN_YAML = /^#(?:cloud-config| (?:prometheus\.yml|clouds\.yaml))/;
 /** Ends at a pipe, a redirection, a comment, or an explanation that two spaces set off. */
-const COMMAND = /(?<=^|[\s(]|(?:\.|bin)\/)hastack ((?:(?! {2}| #)[^|&;<>)\n])+)/g;
+const COMMAND = /(?<=(?:^|[|&;($]|sudo|[@=]\S+ ) *|(?:\.|bin)\/)hastack ((?:(?! {2}| #)[^|&;<>)\n])+)/gm;
 const SCRIPT = /\b(?:npm run [\w:-]+|node (?:scripts|bench)\/\S+)/g;
 const PLACEHOLDER = /^[A-Z]+$/;
 

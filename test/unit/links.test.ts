@@ -14,7 +14,7 @@ describe('the pages of the manual', () => {
   });
 
   it('link to headings that exist', () => {
-    const pages = execFileSync('git', ['ls-files', '*.md'], { encoding: 'utf8' }).trim().split('\n');
+    const pages = execFileSync('git', ['grep', '-l', '](.*#', '*.md'], { encoding: 'utf8' }).trim().split('\n');
     expect(pages.flatMap((page) => brokenAnchors(page, (path) => readFileSync(path, 'utf8')))).toEqual([]);
     expect(brokenAnchors('a.md', () => '# One, two\n\n[a](#one-two) [b](b.md#three)')).toEqual(['a.md: b.md#three']);
   });
