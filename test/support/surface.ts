@@ -1,6 +1,6 @@
 // What users write programs against, a line each: every command with its flags, every key and value of the spec, every
 // key of a JSON document. test/unit/promises/VERSION holds what earlier versions offered, named by their commits.
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildApp } from '../../src/cli/app.ts';
 
@@ -133,8 +133,9 @@ function keysOf(value: unknown, path = ''): readonly string[] {
   });
 }
 
-export function promisingVersions(): readonly string[] {
-  return readdirSync(PROMISES).filter((name) => /^[0-9a-f]{7}$/.test(name));
+/** `part`: only those whose folder has it. */
+export function promisingVersions(part = ''): readonly string[] {
+  return readdirSync(PROMISES).filter((name) => /^[0-9a-f]{7,8}$/.test(name) && existsSync(join(PROMISES, name, part)));
 }
 
 /** Of one version; `surface` is `commands`, `spec` or `json`. */

@@ -90,10 +90,12 @@ describe.each(promisingVersions())('what %s stored', (version) => {
     cpSync(join(stored, 'state'), root, { recursive: true });
     const cluster = requireCluster(await loadSpec(join(stored, 'cluster.yaml')));
     const keeper = await opened(root);
-    const clock = { now: () => Date.parse('2026-12-20T00:00:00Z') };
+    const manifest = JSON.parse(readFileSync(join(stored, 'backup/manifest.json'), 'utf8')) as { finishedAt: string };
+    const clock = { now: () => Date.parse(manifest.finishedAt) };
     const deployed = clusterComponents(cluster, COMPONENTS);
     const { secrets } = await ensureIdentity({ cluster, deployed, keeper, clock, renew: WHAT_IS_DUE });
     expect(sums(keeper, names)).toEqual(expected);
+    if (!names.includes('keystone/fernet/0')) return;
     // What were two secrets there is one today.
     const { keys } = parseRing(secrets.get('keystone/fernet-keys') ?? '');
     expect(keys.map(({ key }) => key)).toEqual([keeper.get('keystone/fernet/0'), keeper.get('keystone/fernet/1')]);

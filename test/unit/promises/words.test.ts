@@ -1,12 +1,20 @@
-// What users wrote against an earlier version keeps working: commands, flags, keys and values of the spec, keys of JSON.
-// A folder per version that made a promise. HASTACK_RECORD=COMMIT writes commands and spec of this one; json.txt was
+// What users wrote against an earlier version keeps working: commands, flags, keys and values of the spec, keys of JSON,
+// console routes and rule ids.
+// A folder per version that made a promise. HASTACK_RECORD=COMMIT writes the SURFACES of this one; json.txt was
 // made from what that version printed, on twins where a command needs hosts.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { SIGNATURES } from '#knowledge/signatures';
+import { RULE_FAMILIES } from '../../../src/audit/rules/registry.gen.ts';
+import { CHECKS } from '../../../src/checks/registry.gen.ts';
 import { fakeWorld } from '../../../src/cli/fake-world.ts';
 import { runCli } from '../../../src/cli/run.ts';
+import { routesOf } from '../../../src/server/routes/all.ts';
+import type { Behind } from '../../../src/server/routes/behind.ts';
 import { specJsonSchema } from '../../../src/spec/json-schema.ts';
+import { SPEC_RULES } from '../../../src/spec/rules/registry.gen.ts';
+import { routeSurface } from '../../support/route-surface.ts';
 import {
   PROMISES,
   commandSurface,
@@ -23,6 +31,9 @@ const record = process.env['HASTACK_RECORD'];
 const SURFACES: Readonly<Record<string, () => readonly string[]>> = {
   commands: commandSurface,
   spec: () => schemaSurface(specJsonSchema()).toSorted(),
+  // No route is called.
+  routes: () => routeSurface(routesOf({} as Behind)),
+  rules: () => [...CHECKS, ...SPEC_RULES, ...RULE_FAMILIES.flat(), ...SIGNATURES].map(({ id }) => id).toSorted(),
 };
 
 if (record !== undefined) {
@@ -31,8 +42,8 @@ if (record !== undefined) {
     writeFileSync(join(PROMISES, record, `${name}.txt`), `${lines().join('\n')}\n`);
 }
 
-describe.each(promisingVersions())('what %s offered', (version) => {
-  it.each(Object.keys(SURFACES))('is still there: %s', (name) => {
+describe.each(Object.keys(SURFACES))('%s', (name) => {
+  it.each(promisingVersions(`${name}.txt`))('what %s offered is still there', (version) => {
     const offered = promised(version, name);
     const today = new Set(SURFACES[name]?.());
     expect(offered.length).toBeGreaterThan(100);

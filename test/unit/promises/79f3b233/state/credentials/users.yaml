@@ -1,0 +1,10 @@
+Default/u1: x7oj83HGisEROIus
+Default/algo-1: yJRhl1v5X6ZDN4Y9
+Default/algo-2: 1rNG3fawzBNPsEqs
+Default/algo-3: SepGtsnqR2OjtxzC
+Default/algo-4: FahV0dYNKgGqgNmT
+Default/algo-5: xOIopAICgIlcRzhv
+Default/algo-6: hv66dt4U61SaBAO0
+Default/algo-7: lUcul7n8Sq66Wrrk
+Default/algo-8: io0kqIrbGM8LrC72
+Default/algo-9: x5Ea6UwcJza_u4a1
