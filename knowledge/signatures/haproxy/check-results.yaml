@@ -164,7 +164,7 @@ signatures:
     instead: [haproxy.server-down]
     programs: /haproxy|^docker|^podman/i
     title: The answer to a check lacks the expected text
-    pattern: '/Server (?<server>[^\s''"]{1,200}) is DOWN, reason: [^\n]{0,160}?(?:HTTP content check (?:did not match|found empty|could not find)|TCPCHK (?:did not match content|got an empty response))/'
+    pattern: '/Server (?<server>[^\s''"]{1,200}) is DOWN, reason: [^\n]{0,160}?(?:HTTP content check (?:did not match|found empty|could not find)|TCPCHK did not match content)/'
     hints: [' is DOWN, reason: ']
     says: '{server} answers its check with another text'
     symptom: The server gets no requests; without another one users see 503.
@@ -178,6 +178,28 @@ signatures:
       - 'Nov 21 12:03:04 ctl1 haproxy[99]: [WARNING]  (99) : Server web/a is DOWN, reason: Layer7 invalid response, info: "HTTP content check did not match", check duration: 2ms.'
     nearMisses:
       - 'Nov 21 12:03:04 ctl1 haproxy[99]: [WARNING]  (99) : Server db/a is DOWN, reason: Layer4 connection problem, info: "General socket error (Permission denied)", check duration: 0ms.'
+
+  - id: haproxy.check-empty-response
+    severity: warning
+    layer: proxy
+    instead: [haproxy.server-down]
+    programs: /haproxy|^docker|^podman/i
+    title: A server closes its health check without a response
+    pattern: '/Server (?<server>[^\s''"]{1,200}) is DOWN, reason: [^\n]{0,160}?TCPCHK got an empty response/'
+    hints: [TCPCHK got an empty response]
+    says: '{server} closes its health check without a complete response'
+    symptom: The server gets no requests; without another one users see 503.
+    meaning: The port accepts the connection and closes it before HAProxy has read a response, so no `expect` rule was evaluated. A check script such as clustercheck exits early or writes incomplete HTTP, xinetd rejects the client, or the port expects TLS or the PROXY protocol.
+    now:
+      - 'From the HAProxy host, run `curl -v http://SERVER:CHECK_PORT/`. An HTTP check needs a status line, headers and an empty line'
+      - Run the check script as its service user, and look in the log of xinetd or the socket unit for rejected connections (`only_from`, `per_source`)
+      - Add `check-ssl` or `check-send-proxy` if the port expects it
+    prevent: Use a check that reads the request and sends a complete response before it closes.
+    source: 'HAProxy: src/tcpcheck.c'
+    matches:
+      - 'Nov 21 12:03:04 ctl1 haproxy[77]: Server galera/ctl2 is DOWN, reason: Layer7 invalid response, info: "TCPCHK got an empty response at step 1", check duration: 3ms.'
+    nearMisses:
+      - 'Nov 21 12:03:04 ctl1 haproxy[77]: Server galera/ctl2 is DOWN, reason: Layer7 invalid response, info: "TCPCHK did not match content (regex) at step 2", check duration: 3ms.'
 
   - id: haproxy.check-login
     severity: warning

@@ -82,6 +82,26 @@ signatures:
     nearMisses:
       - '2026-11-21 12:03:04.123 4711 ERROR oslo_messaging.rpc.server [-] Account HEAD failed: http://ctl:8080/v1/AUTH_4f 401 Unauthorized'
 
+  - id: client.swift-ring-wrong-port
+    severity: critical
+    layer: service
+    title: A Swift ring points to the port of another kind of server
+    pattern: '/Invalid path: \/(?<device>[\w.-]{1,60})\/\d{1,10}\/[A-Z]{2,20}_/'
+    hints: ['Invalid path: /']
+    says: a Swift ring has the wrong port for device {device}
+    symptom: Account, container or object requests fail with 400 Bad Request.
+    meaning: The proxy sends /DEVICE/PARTITION/ACCOUNT[/CONTAINER[/OBJECT]] to the address in the ring. The server there expects another number of path segments, so the account, container and object ports are mixed up.
+    now:
+      - Compare the ports that `swift-ring-builder account.builder` lists with `bind_port` in account-server.conf; likewise for container and object. The usual ports are 6202, 6201 and 6200
+      - Correct `bind_port`, or correct the ring with `swift-ring-builder BUILDER set_info` and `write_ring` and copy it to every node. No rebalance is needed
+    prevent: Generate the rings and the server configuration from the same list of ports.
+    source: 'Swift: split_path in swift/common/utils; swift-ring-builder(1)'
+    matches:
+      - '2026-11-21T12:03:04.123456789Z Account GET failed: http://10.9.0.5:8080/v1/AUTH_demo?format=json 400 Bad Request   Invalid path: /d1/312/AUTH_demo'
+      - '2026-11-21T12:03:04.123456789Z Container PUT failed: http://10.9.0.5:8080/v1/AUTH_demo/c 400 Bad Request   Invalid path: /sdb/77/AUTH_demo/c'
+    nearMisses:
+      - '2026-11-21T12:03:04.123456789Z Invalid path: /v1/AUTH_demo'
+
   - id: client.swift-refused
     severity: warning
     layer: service

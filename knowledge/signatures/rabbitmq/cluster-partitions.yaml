@@ -185,8 +185,8 @@ signatures:
     severity: critical
     layer: messaging
     title: A member of RabbitMQ is started before those that were stopped after it
-    pattern: /^This cluster node was shut down while other nodes were still running/
-    hints: [was shut down while other nodes]
+    pattern: /^This cluster node was shut down while other nodes were still running|To avoid losing data, you should start the other nodes first|To force this node to start, first invoke|cluster nodes after this one was shut down may be lost/
+    hints: [was shut down while other nodes, start the other nodes first, To force this node to start, after this one was shut down]
     says: RabbitMQ gave up waiting for the members that ran longer
     symptom: This member does not start.
     meaning: The others may have newer data, so it waits for them. They are still down, or it does not reach them.
@@ -198,5 +198,8 @@ signatures:
     source: 'rabbitmq-server: rabbit_prelaunch_errors.erl; seen with RabbitMQ 4.0.5'
     matches:
       - 2026-11-21T12:03:04.123456789Z This cluster node was shut down while other nodes were still running.
+      - 2026-11-21T12:03:04.123456789Z To avoid losing data, you should start the other nodes first, then
+      - 2026-11-21T12:03:04.123456789Z To force this node to start, first invoke "rabbitmqctl force_boot".
+      - 2026-11-21T12:03:04.123456789Z cluster nodes after this one was shut down may be lost.
     nearMisses:
       - 2026-11-21T12:03:04.123456789Z Waiting for Mnesia tables for 30000 ms, 9 retries left

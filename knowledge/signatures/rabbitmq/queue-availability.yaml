@@ -210,6 +210,27 @@ signatures:
     nearMisses:
       - 2026-11-21T12:03:04.123456789Z Removing a replica of queue cq on node two@ctl2...
 
+  - id: rabbitmq.stream-no-local-replica
+    severity: critical
+    layer: messaging
+    title: A stream has no running replica on the node that its consumer uses
+    pattern: /(?:queue '(?<queue>[^']{1,200})' in vhost '[^']{1,100}''? )?does not have a running replica on the local node/
+    hints: [running replica on the local node]
+    says: 'a stream has no running replica on this RabbitMQ node: {queue}'
+    ends: silence
+    symptom: Services connected to this node receive no fanout messages; new instances may get no network.
+    meaning: An AMQP client can consume a stream only on a node that runs one of its replicas. A node that joined or was reset after the stream was declared has none. For a moment after a node starts, the error is harmless.
+    now:
+      - '`rabbitmq-streams stream_status --vhost VHOST STREAM` lists the replicas'
+      - 'For each node that is missing there: `rabbitmq-streams add_replica --vhost VHOST STREAM rabbit@NODE`'
+    prevent: Add replicas of every stream after adding or resetting a node.
+    source: 'rabbitmq-server: rabbit_stream_queue.erl'
+    hastack: hastack recover
+    matches:
+      - "2026-11-21 12:03:04.123 7 ERROR oslo.messaging._drivers.impl_rabbit [-] Failed to consume message from queue: Basic.consume: (406) PRECONDITION_FAILED - stream queue 'scheduler_fanout' in vhost 'nova' does not have a running replica on the local node"
+    nearMisses:
+      - '2026-11-21 12:03:04.123456+00:00 [info] <0.231.0> rabbit_stream_coordinator: starting replica'
+
   - id: rabbitmq.stream-not-copied
     severity: warning
     layer: messaging
