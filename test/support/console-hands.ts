@@ -1,6 +1,6 @@
 // What a person does with the pages of the console, in a real browser.
 import type { Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 
 const SHOWN = `document.body?.innerText.slice(0, 2000)`;
 const PERIOD_MS = 50;
@@ -20,9 +20,10 @@ export function handsOn(page: Page): Hands {
   const until = async (expression: string, seconds = 60): Promise<number> => {
     const began = performance.now();
     try {
-      await expect
-        .poll(async () => page.evaluate(expression), { timeout: seconds * 1000, interval: PERIOD_MS })
-        .toBe(true);
+      await vi.waitFor(async () => expect(await page.evaluate(expression)).toBe(true), {
+        timeout: seconds * 1000,
+        interval: PERIOD_MS,
+      });
     } catch (cause) {
       throw new Error(`never: ${expression}\n${await page.evaluate<string>(SHOWN)}`, { cause });
     }
