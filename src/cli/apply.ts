@@ -22,19 +22,19 @@ interface ApplyFlags extends OsCloudFlag {
 const planArgument = {
   parse: (text: string) => text,
   placeholder: 'PLANFILE',
-  brief: 'From `hastack plan --out`: refuse when anything moved since',
+  brief: 'From `hastack plan --out`: refuse if anything has changed since',
   optional: true,
 } as const;
 
 export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
-  brief: 'Make the hosts as the spec says',
+  brief: 'Deploy the spec to the hosts',
   usage: '[--cloud [--os-cloud NAME]] [--yes] [--break-lock] [--limit HOST,…] [--lab] [SPEC [PLANFILE]]',
   description: [
     'Deploys and changes, in order, members of a quorum one at a time and only while the others are healthy.',
-    'Stopped or killed, it goes on when it is run again. First-time steps never run over data: exit 4 names `recover`.',
+    'If interrupted, run it again to resume. Bootstrap steps never overwrite data: exit 4 names `recover`.',
     'On a terminal it shows the plan and asks first, unless --yes is given, a PLANFILE is applied or --lab is used.',
     'In scripts it does not ask; a plan that deletes data is refused there without --yes (exit 1, nothing changed).',
-    'When everything is healthy it makes what the cloud shall hold for its users (`cloud:` of the spec): projects, networks,',
+    'When everything is healthy it creates the OpenStack resources (`cloud:` of the spec): projects, networks,',
     'images. It removes only what it made itself, and asks before. --cloud does only this, and takes a file with nothing else',
     'for a cloud that others deployed.',
     '--limit changes these hosts only. All are still read: no cluster is ever formed by it, no quorum put at risk, and',
@@ -49,7 +49,7 @@ export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
   ],
   uses: ['lab', 'state', 'limit', 'yes'],
   flags: {
-    cloud: toggle('Only what the cloud holds for its users'),
+    cloud: toggle('Only the OpenStack resources under `cloud:`'),
     osCloud: osCloudFlag,
     breakLock: toggle('Take the lock from a run on another machine that is gone for good'),
   },

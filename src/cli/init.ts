@@ -31,10 +31,10 @@ export const initCommand = command<InitFlags>({
   description: [
     'Asks how many servers there are, what they are for, their networks and disks, and writes the spec of a cloud whose',
     'instances answer from outside. Flags answer beforehand; with --yes, --json or without a terminal nothing is asked, and',
-    'addresses that are not given are examples to edit. With --preset it writes another shape, to be completed by hand.',
-    'With --from-hosts it logs in to your servers and looks: names, networks, cards and disks are then no questions.',
-    'With --from-packstack or --from-kolla it takes over what those were told, and lists what they were not told, what has no',
-    'counterpart here, and what was a fault. An existing file is never overwritten.',
+    'addresses that are not given are examples to edit. With --preset it writes another topology, to be completed by hand.',
+    'With --from-hosts it discovers host names, networks, NICs and disks over SSH.',
+    'With --from-packstack or --from-kolla it imports their configuration, and lists settings that are missing, have no',
+    'counterpart here, or are wrong. An existing file is never overwritten.',
   ].join('\n'),
   examples: [
     { command: 'hastack init', does: 'asks, then writes ./cluster.yaml' },
@@ -44,7 +44,7 @@ export const initCommand = command<InitFlags>({
       does: 'three servers in that network',
     },
     { command: 'hastack init --from-hosts root@10.10.1.11,10.10.1.12', does: 'from what these servers have' },
-    { command: 'hastack init --preset load-balancer-pair -o -', does: 'prints another shape' },
+    { command: 'hastack init --preset load-balancer-pair -o -', does: 'prints another topology' },
     { command: 'hastack init --from-packstack answers.txt', does: 'the cloud that Packstack built from these' },
     {
       command: 'hastack init --from-kolla /etc/kolla/globals.yml --inventory multinode',
@@ -59,7 +59,7 @@ export const initCommand = command<InitFlags>({
       parse: word,
       optional: true,
       placeholder: 'NAME',
-      brief: 'Another shape, to be completed by hand',
+      brief: 'Another topology, to be completed by hand',
       proposeCompletions: proposePresets,
     },
     fromHosts: {

@@ -20,7 +20,7 @@ export const planCommand = command<PlanFlags, [string]>({
   description: [
     'Compares the hosts with the spec and lists every change with its reason, diff and the interruption to expect.',
     'Secrets are masked. Exits 1 when a host could not be read or a step is refused.',
-    'Also compares what the cloud holds for its users (`cloud:` of the spec); --cloud shows only that, and takes a file with',
+    'Also compares the OpenStack resources (`cloud:` of the spec); --cloud shows only that, and takes a file with',
     'nothing else for a cloud that others deployed.',
     '--limit shows these hosts only, and what `apply --limit` would do: nothing that is done once for the whole cluster.',
   ].join('\n'),
@@ -32,7 +32,7 @@ export const planCommand = command<PlanFlags, [string]>({
   ],
   uses: ['lab', 'state', 'limit'],
   flags: {
-    cloud: toggle('Only what the cloud holds for its users'),
+    cloud: toggle('Only the OpenStack resources under `cloud:`'),
     osCloud: osCloudFlag,
     out: { kind: 'parsed', parse: (text: string) => text, optional: true, placeholder: 'FILE', brief: 'Keep the plan' },
     detailedExitcode: toggle('Exit 0: nothing to change, 2: changes, 1: error'),

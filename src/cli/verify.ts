@@ -14,7 +14,7 @@ interface VerifyFlags extends ImageFlags {
 }
 
 export const verifyCommand = command<VerifyFlags, [string]>({
-  brief: 'Use the cloud as its users do, and clean up',
+  brief: 'Test the cloud end to end in a temporary project',
   usage: '[--lab] [--clean] [--image FILE [--ssh-user NAME] [--flavor NAME]] [SPEC]',
   description: [
     'Logs in, makes a project with a user, network, router, image, instances and volume, reaches the instances from',

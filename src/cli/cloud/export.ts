@@ -13,13 +13,11 @@ interface ExportFlags extends OsCloudFlag {
 }
 
 export const cloudExportCommand = command<ExportFlags, [string]>({
-  brief: 'Write what a cloud holds as a file that makes the same',
+  brief: 'Export the projects, networks and other resources of a cloud as YAML',
   usage: '[--os-cloud NAME] [--lab] [-o FILE] [SPEC]',
-  description: [
-    'Of the cluster of the spec, or with --os-cloud of any cloud in your clouds.yaml. Changes nothing. Passwords and the data of',
-    'images are not in it; what else it cannot say is listed. `hastack apply --cloud FILE` makes it in another cloud; what stands',
-    'below `cloud:` of a spec is the same.',
-  ].join('\n'),
+  description: ["Reads the cluster of the spec, or with --os-cloud any cloud in your clouds.yaml. Changes nothing. Passwords and",
+"image data are not exported; other omissions are listed. `hastack apply --cloud FILE` creates the resources in",
+"another cloud. The format is that of `cloud:` in a spec."].join('\n'),
   examples: [
     { command: 'hastack cloud export --os-cloud old -o old.yaml', does: 'from a cloud that others deployed' },
     { command: 'hastack cloud export', does: 'prints that of ./cluster.yaml' },

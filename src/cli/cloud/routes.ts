@@ -3,6 +3,6 @@ import { commandMap } from '../help.ts';
 import { cloudExportCommand } from './export.ts';
 
 export const cloudRoutes = commandMap({
-  brief: 'What the cloud holds for its users: write it down',
+  brief: 'Export the OpenStack resources of a cloud',
   groups: { COMMANDS: { export: cloudExportCommand } },
 });

@@ -18,12 +18,12 @@ const instanceArgument = {
 } as const;
 
 export const instanceRescueCommand = command<RescueFlags, [string, string]>({
-  brief: 'Put what a broken instance held into a new one',
+  brief: 'Copy the disks of a broken instance into a new instance',
   usage: '[--lab] [--flavor NAME] ID|NAME [SPEC]',
   description: [
     'For an instance in ERROR that does not start any more, or whose host will not come back. Copies its disk and its volumes',
     'and starts a new instance from them, NAME-rescued, in the same project and networks, with new addresses. The old one and',
-    'its disks stay as they are: delete them when nothing is missed. Killed half-way, it goes on when it is run again.',
+    'its disks stay as they are: delete them once you have checked the copy. If interrupted, run it again to resume.',
     'Refuses while the guest may still write to its disks: stop it first, or power off its host.',
   ].join('\n'),
   examples: [

@@ -3,6 +3,6 @@ import { commandMap } from '../help.ts';
 import { instanceRescueCommand } from './rescue.ts';
 
 export const instanceRoutes = commandMap({
-  brief: 'Single instances: bring back what a broken one held',
+  brief: 'Recover the data of a broken instance',
   groups: { COMMANDS: { rescue: instanceRescueCommand } },
 });
