@@ -206,6 +206,7 @@ function rootOf(service: Service, url: string, projectId: string): string {
     network: '/v2.0',
     image: '/v2',
     compute: '/v2.1',
+    placement: '',
   };
   const suffix = wanted[service];
   if (suffix !== undefined) return /\/v[\d.]+(\/|$)/.test(url) ? url : `${url}${suffix}`;

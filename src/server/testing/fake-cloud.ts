@@ -89,7 +89,7 @@ function answerTo(question: Question): { readonly status?: number; readonly answ
   if (pathname.startsWith('/v2.1/os-services')) return services(question);
   // Migrations end at once here; operations/maintenance/drain.test.ts has a Nova in which they take time.
   if (pathname === '/v2.1/os-migrations') return { answer: { migrations: [] } };
-  if (pathname.startsWith('/placement/')) return { answer: providerOf(question) };
+  if (pathname.startsWith('/placement/resource_providers/')) return { answer: providerOf(question) };
   if (pathname.endsWith('/remote-consoles')) return { answer: { remote_console: { url: SCREEN } } };
   if (pathname.includes('/metadata')) return noteOn(question);
   return question.method === 'GET' ? oneOf(question) : actOn(question);
