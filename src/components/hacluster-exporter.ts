@@ -12,7 +12,7 @@ const UNIT = 'ha_cluster_exporter';
 
 export default component({
   id: 'hacluster-exporter',
-  title: 'Measurements of Pacemaker',
+  title: 'Pacemaker exporter',
   service: 'exporters',
   roles: [],
   placedOn: (cluster) => serviceHosts(cluster, 'pacemaker'),

@@ -18,7 +18,7 @@ const MOUNTED = `grep -q ' ${INSTANCES} nfs' /proc/mounts`;
 
 export default component({
   id: 'mirror-share-client',
-  title: 'Disks of instances from the mirror',
+  title: 'NFS mounts of instance disks',
   service: 'drbd',
   roles: [],
   placedOn: (cluster) => hostsWithRole(cluster, 'compute').map(({ name }) => name),

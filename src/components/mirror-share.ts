@@ -31,7 +31,7 @@ const ANSWERS = '[ "$(cat /proc/fs/nfsd/threads)" -gt 0 ]';
 
 export default component({
   id: NAME,
-  title: 'Disks of instances on the mirror (NFS)',
+  title: 'NFS server on DRBD',
   service: 'drbd',
   roles: [],
   placedOn: (cluster) => serviceHosts(cluster, 'drbd'),

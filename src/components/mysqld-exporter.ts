@@ -17,7 +17,7 @@ const LOGIN = '/etc/prometheus/mysqld-exporter.cnf';
 
 export default component({
   id: 'mysqld-exporter',
-  title: 'Measurements of MariaDB',
+  title: 'MariaDB exporter',
   service: 'exporters',
   roles: [],
   placedOn: (cluster) => serviceHosts(cluster, 'galera'),

@@ -12,7 +12,7 @@ const UNIT = 'corosync-qdevice';
 
 export default component({
   id: 'qdevice-client',
-  title: 'Votes of the quorum device',
+  title: 'Quorum device clients',
   service: 'qdevice',
   roles: [],
   placedOn: (cluster) => serviceHosts(cluster, 'pacemaker'),

@@ -43,22 +43,15 @@ export function verdictWords(now: Now, texts: Texts): Said {
         lines: [say.ifOne(capabilityList(all, texts)), ...gone],
       };
     }
-    case 'safe': {
-      const waits = now.hosts.flatMap(({ ifLost }) => ifLost.filter(({ effect }) => effect === 'waits'));
-      const { longest, restart } = interruptions(waits);
-      const stops = now.hosts.some(({ ifLost }) => ifLost.some(({ effect }) => effect === 'lost'));
+    case 'safe':
       return {
         title: say.safe,
         lines: [
-          ...(longest === 0 && restart === 0 && !stops ? [say.nothing] : []),
-          ...(longest === 0 ? [] : [say.longest(texts.duration(longest))]),
-          ...(restart === 0 ? [] : [say.instancesRestart(texts.duration(restart))]),
-          ...(stops ? [say.instancesStop] : []),
+          ...failoverLines(now, texts),
           answering,
           ...(now.alerts?.state === 'known' && now.alerts.firing.length === 0 ? [texts.alerts.none] : []),
         ],
       };
-    }
   }
 }
 
@@ -83,6 +76,19 @@ function few(names: readonly string[], texts: Texts): string {
 }
 
 export type Weight = 'stops' | 'part' | 'waits' | 'nothing';
+
+function failoverLines(now: Now, texts: Texts): readonly string[] {
+  const { verdict: say } = texts;
+  const waits = now.hosts.flatMap(({ ifLost }) => ifLost.filter(({ effect }) => effect === 'waits'));
+  const { longest, restart } = interruptions(waits);
+  const stops = now.hosts.some(({ ifLost }) => ifLost.some(({ effect }) => effect === 'lost'));
+  return [
+    ...(longest === 0 && restart === 0 && !stops ? [say.nothing] : []),
+    ...(longest === 0 ? [] : [say.longest(texts.duration(longest))]),
+    ...(restart === 0 ? [] : [say.instancesRestart(texts.duration(restart))]),
+    ...(stops ? [say.instancesStop] : []),
+  ];
+}
 
 /** Seconds. An evacuated instance crashes and reboots, which must not be presented as a delayed request. */
 function interruptions(effects: readonly Effect[]): { readonly longest: number; readonly restart: number } {

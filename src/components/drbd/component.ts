@@ -32,7 +32,7 @@ const MOUNTED_WITHIN = 240;
 
 export default component({
   id: 'drbd',
-  title: 'Mirrored disks (DRBD)',
+  title: 'DRBD',
   roles: ['control'],
   after: ['firewall', 'pacemaker'],
   when: hasMirror,

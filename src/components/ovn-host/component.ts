@@ -20,7 +20,7 @@ const STOP = '/usr/local/lib/hastack/ovn-controller-stop';
 
 export default component({
   id: 'ovn-host',
-  title: 'OVN on the hosts',
+  title: 'OVN controllers',
   service: 'neutron',
   roles: ['network', 'compute'],
   after: ['ovn-central', 'ovn-mirrored'],

@@ -1,35 +1,7 @@
 // Every sentence of the console, in English. Other languages have the same keys (languages.ts).
 import { formatDuration, listed } from '../../lib/text.ts';
 import { CAPABILITY_WORDS, WITHOUT } from '../../model/user-words.ts';
-
-/** Display names by component id; the others use their title. */
-const components: Readonly<Record<string, string>> = {
-  galera: 'MariaDB Galera',
-  rabbitmq: 'RabbitMQ',
-  memcached: 'memcached',
-  haproxy: 'HAProxy',
-  keepalived: 'Keepalived (VIPs)',
-  keystone: 'Keystone (identity)',
-  glance: 'Glance (images)',
-  placement: 'Placement',
-  nova: 'Nova control plane',
-  'nova-compute': 'Nova compute',
-  neutron: 'Neutron (networking)',
-  'ovn-central': 'OVN databases',
-  'ovn-host': 'OVN controllers',
-  cinder: 'Cinder (volumes)',
-  heat: 'Heat (orchestration)',
-  horizon: 'Horizon (dashboard)',
-  'ceph-mon': 'Ceph monitors',
-  'ceph-osd': 'Ceph OSDs',
-  etcd: 'etcd',
-  drbd: 'DRBD',
-  'mirror-share': 'NFS server on DRBD',
-  'mirror-share-client': 'NFS mounts of instance disks',
-  'qdevice-client': 'Quorum device clients',
-  'mysqld-exporter': 'MariaDB exporter',
-  'hacluster-exporter': 'Pacemaker exporter',
-};
+import { EN_COMPONENTS } from './en-names.ts';
 
 export const EN = {
   locale: 'en-GB',
@@ -38,7 +10,7 @@ export const EN = {
   list: (items: readonly string[]) => listed(items),
   countServers: (count: number) => (count === 1 ? '1 server' : `${count} servers`),
   capabilities: CAPABILITY_WORDS,
-  components,
+  components: EN_COMPONENTS,
   /** Titles of drills by their names; where there is none it is called as its report does. */
   drills: {} as Readonly<Record<string, string>>,
 
