@@ -1,11 +1,11 @@
 // A project is emptied on a server that answers as the services do, and says what it waits for.
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { httpClient } from '../../net/http.ts';
 import { openSession } from '../../openstack/session.ts';
 import { fakeCloud } from '../testing/fake-cloud.ts';
 import type { FakeCloud } from '../testing/fake-cloud.ts';
 import { insert, table } from '../testing/fake-state.ts';
-import { fastClock } from '../testing/verify-bench.ts';
+import { fastClock, settingsFor } from '../testing/verify-bench.ts';
 import { markOf } from './mark.ts';
 import { removeProject } from './remove-project.ts';
 
@@ -37,4 +37,26 @@ it('names what is left until it has gone', async () => {
   expect(waits).toEqual([expect.stringMatching(/^waiting: project old to be empty: instance web /)]);
   expect([...table(cloud.state, 'snapshots').values()].map(({ name }) => name)).toEqual(['of another']);
   expect(table(cloud.state, 'projects').has(id)).toBe(false);
+}, 60_000);
+
+it('deletes stacks as a temporary member, and stops before anything else when Heat refuses', async () => {
+  const mark = markOf('campus');
+  const { id } = insert(cloud.state, 'projects', { name: 'old', tags: [mark.tag] });
+  insert(cloud.state, 'stacks', { name: 'lab', project_id: id });
+  insert(cloud.state, 'volumes', { name: 'data', project_id: id });
+  const client = httpClient({ clock: fastClock, connection: 'fresh' });
+  const login = settingsFor(cloud).admin;
+  const making = { session: await openSession(client, login), mark, clock: fastClock, signal: undefined };
+  const requests = vi.spyOn(client, 'request');
+  const found = { kind: 'project', key: 'Default/old', id, made: true, fields: {} } as const;
+  const remove = async () => removeProject(making, { client, login, emit: () => undefined }, found);
+  cloud.fail(/^DELETE .*stacks/, 1, 403);
+  await expect(remove()).rejects.toThrow(/^stack lab .* was not deleted/);
+  expect(cloud.left()).toContain('volumes data');
+  await remove();
+  expect(cloud.left()).toEqual([]);
+  const deleters = requests.mock.calls
+    .filter(([{ method, url }]) => method === 'DELETE' && url.includes('/stacks/'))
+    .map(([{ headers }]) => cloud.state.tokens.get(headers?.['x-auth-token'] ?? '')?.user.name);
+  expect(deleters).toEqual([`hastack-cleanup-${id}`, `hastack-cleanup-${id}`]);
 }, 60_000);

@@ -1,6 +1,7 @@
 // What a project is emptied of, in dependency order, and what a verification creates outside its project.
 // Lists only find candidates: openstack/owned.ts checks each object before it is deleted. A member's token deletes
 // wherever it can, so that the service enforces the project's boundary too.
+import { HastackError } from '../../model/error.ts';
 import { isStatus } from '../../openstack/api-error.ts';
 import { OWNED_KINDS } from '../../openstack/owned-kinds.ts';
 import type { ApiObject, OwnedKind } from '../../openstack/owned-kinds.ts';
@@ -38,8 +39,10 @@ export interface Kind {
   readonly remove: (where: Where, item: Item) => Promise<unknown>;
 }
 
+export const STACKS: Kind = { ...projectKind('stack', 'show_hidden=true'), remove: removeStack };
+
 export const PROJECT_KINDS: readonly Kind[] = [
-  { ...projectKind('stack', 'show_hidden=true'), remove: removeStack },
+  STACKS,
   neutronKind('floating IP'),
   { ...projectKind('instance'), remove: removeInstance },
   projectKind('server group'),
@@ -170,7 +173,19 @@ async function removeAsMember({ admin, session }: Where, target: Target): Promis
 async function removeStack(where: Where, item: Item): Promise<void> {
   // Another request would cancel the running deletion and start over.
   if ('stack_status' in item && item.stack_status === 'DELETE_IN_PROGRESS') return;
-  await removeOwned(where.session, targetIn(where, 'stack', item));
+  const refused = (why: string): HastackError =>
+    new HastackError({
+      code: 'refused',
+      message: `stack ${item.name} (${item.id}) was not deleted: ${why}`,
+      hint: `review its resources, delete it (openstack stack delete ${item.id}), then run the command again`,
+    });
+  // See cleanup-user.ts.
+  if (where.session.userId === where.admin.userId) throw refused('it was not listed when the removal began');
+  try {
+    await removeOwned(where.session, targetIn(where, 'stack', item));
+  } catch (error) {
+    throw isStatus(error, 403) ? refused('Heat does not let a member of its project delete it') : error;
+  }
 }
 
 /** Not during its evacuation, as after a drill that was stopped: its disk would stay in Ceph, and its volume reserved for ever. */

@@ -9,10 +9,12 @@ import { openSession } from '../../openstack/session.ts';
 import type { Login, Session } from '../../openstack/session.ts';
 import type { Clock } from '../../model/clock.ts';
 import type { HttpClient } from '../../net/http.ts';
+import { HastackError } from '../../model/error.ts';
+import { createCleanupUser, removeCleanupUser } from './cleanup-user.ts';
 import { errorText } from './error-text.ts';
 import { PROJECT_DESCRIPTION, runOfName } from './names.ts';
 import { grant } from './steps/account.ts';
-import { CLOUD_KINDS, listKind, PROJECT_KINDS } from './sweep-kinds.ts';
+import { CLOUD_KINDS, listKind, PROJECT_KINDS, STACKS } from './sweep-kinds.ts';
 import type { Item, Kind, Where } from './sweep-kinds.ts';
 
 export interface SweepOptions {
@@ -92,6 +94,8 @@ async function removeProject(
   sessions.set(project.id, session);
   const found = await emptyProject({ admin, session, projectId: project.id, signal });
   if (found.length > 0) return found;
+  // Its temporary user goes first: should the project stay, the next pass enters it again.
+  sessions.delete(project.id);
   const why = await attempt(async () =>
     deleteProject({ admin, projectId: project.id, owner: { adminName: project.name }, signal }),
   );
@@ -106,10 +110,19 @@ export interface Entry {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The administrator's user as a member of another project. */
+/** A member of the project: a temporary user where it has stacks, else the administrator's user. */
 export async function enterProject({ client, login, admin, project, signal }: Entry): Promise<Session> {
-  await grant(admin, { project, user: admin.userId, role: 'member' }, signal);
-  return openSession(client, { ...login, project: { id: project } }, signal);
+  const asMember = async (user: { readonly id: string; readonly login: Login }): Promise<Session> => {
+    await grant(admin, { project, user: user.id, role: 'member' }, signal);
+    return openSession(client, { ...user.login, project: { id: project } }, signal);
+  };
+  const session = await asMember({ id: admin.userId, login });
+  // A list that fails counts as a find, so a Heat that is down does not hold up the other kinds.
+  const stacks = await findAll(
+    { kind: STACKS, ours: () => true, remove: false },
+    { admin, session, projectId: project, signal },
+  );
+  return stacks.length === 0 ? session : asMember(await createCleanupUser({ admin, project, signal }, login));
 }
 
 /** One pass over all that a project owns; what was found. Empty: nothing is left. */
@@ -134,6 +147,7 @@ export async function deleteProject({
   // Back to the defaults: the row of a project that is gone would stay for ever.
   if (admin.has('compute'))
     await attempt(() => removeSetting(admin, { kind: 'compute quota', project: projectId }, signal));
+  await removeCleanupUser({ admin, project: projectId, signal });
   await removeOwned(admin, target);
 }
 
@@ -162,12 +176,13 @@ async function findAll({ kind, ours, remove }: Finding, where: Where): Promise<r
   return found;
 }
 
-/** Undefined: accepted, or it was gone already. */
+/** Undefined: accepted, or it was gone already. Rejects with what no retry can fix. */
 async function attempt(act: () => Promise<unknown>): Promise<string | undefined> {
   try {
     await act();
     return undefined;
   } catch (error) {
+    if (error instanceof HastackError) throw error;
     return isStatus(error, 404) ? undefined : errorText(error);
   }
 }
