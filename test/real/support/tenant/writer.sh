@@ -14,5 +14,5 @@ while :; do
   done
   number=$((number + 1))
   echo "$number" >>/run/acknowledged
-  sleep 2
+  sleep 5
 done
