@@ -46,7 +46,7 @@ export interface LabUpOptions extends LabOptions, Partial<GoldenRequest> {
 
 const BOOT_SECONDS = 180;
 /** A controller with the services of identity takes 1 GiB; with all of a small cloud and Ceph 4.3 GiB. */
-const DEFAULT_MEMORY_MIB = { identity: 3072, cloud: 6144 };
+const DEFAULT_MEMORY_MIB = { identity: 3072, cloud: 6144, hyperconverged: 8192 };
 const DEFAULT_DISK_GIB = 8;
 /** Twins that boot at the same time: more only make each other slow. */
 const PARALLEL = 4;
@@ -142,7 +142,10 @@ function gib(mib: number | undefined): number | undefined {
 }
 
 function defaultMemory(cluster: Cluster): number {
-  return 'nova' in cluster.services ? DEFAULT_MEMORY_MIB.cloud : DEFAULT_MEMORY_MIB.identity;
+  if (!('nova' in cluster.services)) return DEFAULT_MEMORY_MIB.identity;
+  // Control plane, Ceph and a few guests on one twin exceed 6 GiB, and the kernel then kills MariaDB.
+  const shared = cluster.hosts.some(({ roles }) => roles.includes('control') && roles.includes('compute'));
+  return shared && 'ceph' in cluster.services ? DEFAULT_MEMORY_MIB.hyperconverged : DEFAULT_MEMORY_MIB.cloud;
 }
 
 async function bootTwin(lab: Lab, host: string): Promise<void> {
