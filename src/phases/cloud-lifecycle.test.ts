@@ -121,6 +121,12 @@ describe('a course', () => {
     expect(await plan(course(after))).toEqual([]);
   });
 
+  it('keeps the project of a student that `projects` adds to', async () => {
+    const more = 'projects: { algo-1: { description: Tutor } }';
+    await apply(course(1) + more);
+    expect((await plan(course(10) + more)).filter((line) => /algo-0?1$/.test(line))).toEqual([]);
+  });
+
   it('disables surplus students, and deletes them only when its last day is over everywhere', async () => {
     await apply(course(2));
     expect(await plan(course(1))).toEqual(['disable project algo-2', 'disable user algo-2']);
@@ -163,6 +169,25 @@ describe('a rename in the cloud', () => {
     expect(cloud.left()).toEqual(before);
     Object.assign(renamed, { name });
     await apply(FULL);
+    expect(await plan(FULL)).toEqual([]);
+  });
+
+  it('deletes nothing when an old mark and the name are on different projects', async () => {
+    await apply('projects: { p: {} }');
+    useOldMarks();
+    Object.assign(row('projects', 'p'), { name: 'p-old' });
+    insert(cloud.state, 'projects', { name: 'p', domain_id: 'default' });
+    expect(await plan('projects: { p: {} }')).toEqual(['blocked project p-old']);
+  });
+
+  it('is not confused with a copied description', async () => {
+    await apply(FULL);
+    const copy = { name: 'copy', description: row('networks', 'lan')['description'], created_at: now };
+    for (const { id } of [
+      row('projects', 'physics'),
+      insert(cloud.state, 'projects', { name: 'q', domain_id: 'default' }),
+    ])
+      insert(cloud.state, 'networks', { ...copy, project_id: id });
     expect(await plan(FULL)).toEqual([]);
   });
 
@@ -263,6 +288,34 @@ describe('an obstacle', () => {
       'is protected',
       (id: string) => insert(cloud.state, 'images', { name: 'kept', owner: id, protected: true, os_hidden: true }),
     ],
+    [
+      'is a clone',
+      (id: string) => {
+        const image = insert(cloud.state, 'images', { name: 'base', owner: id, disk_format: 'raw', stores: 'rbd' });
+        return insert(cloud.state, 'volumes', {
+          name: 'theirs',
+          'os-vol-tenant-attr:tenant_id': 'other',
+          attachments: [],
+          volume_image_metadata: { image_id: image.id },
+        });
+      },
+    ],
+    [
+      'uses its security group',
+      (id: string) => {
+        const group = insert(cloud.state, 'security_groups', {
+          name: 'lent',
+          project_id: id,
+          security_group_rules: [],
+        });
+        return insert(cloud.state, 'ports', {
+          name: 'theirs',
+          project_id: 'other',
+          device_owner: '',
+          security_groups: [group.id],
+        });
+      },
+    ],
     ['immutable', () => Object.assign(row('projects', 'algo-1'), { options: { immutable: true } })],
   ])('leaves its project whole and stops nothing else: %s', async (says, obstruct) => {
     await apply(course(2));
@@ -271,6 +324,7 @@ describe('an obstacle', () => {
     obstruct(id);
     await expect(apply('projects: { next: {} }')).rejects.toThrow(says);
     expect(names('servers')).toEqual(['work']);
+    expect(row('users', 'algo-1')['enabled']).toBe(false);
     expect(await plan('projects: { next: {} }')).toEqual(['blocked project algo-1']);
   });
 

@@ -7,15 +7,18 @@ import type { Obstacle } from './obstacles.ts';
 
 type Reference = Pick<CloudObject, 'kind' | 'key'>;
 
+const BUILT_IN = ['admin', 'default', 'Default'];
 const MOST_REASONS = 3;
 
 /**
  * An old mark does not hold the name in the spec. If such an object is no longer wanted while one of its kind is missing,
  * it may have been renamed. `given`: the rights of the last run, which show under which names it knew projects and people.
+ * `adopted`: what is wanted and exists without a mark; somebody may have created it under the vacated name.
  */
 export function withPossibleRenames(
   changes: readonly ObjectChange[],
   given: readonly Reference[],
+  adopted: readonly WantedObject[],
 ): readonly ObjectChange[] {
   const known = new Set(given.flatMap(partiesOf).map(objectName));
   const missing = changes.flatMap((change) => (change.action === 'create' ? [change.object] : []));
@@ -26,7 +29,14 @@ export function withPossibleRenames(
     if (found.notes === undefined || found.notes.name !== undefined || known.has(objectName(found))) return change;
     const candidates = missing.filter((object) => isSibling(object, found));
     const first = candidates.find((object) => known.has(objectName(object))) ?? candidates[0];
-    if (first === undefined) return change;
+    if (first === undefined) {
+      const twin = adopted.find((object) => isSibling(object, found) && !BUILT_IN.includes(ownName(object.key)));
+      if (twin === undefined) return change;
+      return {
+        ...change,
+        blocked: `it may be the original ${objectName(twin)} under a new name; to delete it, first apply a spec that lists it`,
+      };
+    }
     for (const object of candidates) waiting.add(object);
     const fix = `rename it back for one apply, or remove it and add ${ownName(first.key)} in separate runs`;
     return { ...change, blocked: `it may be the missing ${objectName(first)} under a new name; ${fix}` };
@@ -63,6 +73,25 @@ export function withObstacles(plan: CloudPlan, obstacles: ReadonlyMap<string, re
   }
   const retained = [...plan.retained, { found, until: 'the disabled objects that use it are deleted' }];
   return withObstacles({ changes: changes.filter((change) => change !== stuck), retained }, obstacles);
+}
+
+/** The users and groups of a blocked project are not deleted, so that it can be put back with its passwords and keys. */
+export function withMembersKept({ changes, retained }: CloudPlan, found: readonly FoundObject[]): CloudPlan {
+  const blocked = new Set(
+    changes.filter(isRemoval).flatMap((each) => (each.blocked === undefined ? [] : [objectName(each.found)])),
+  );
+  const roles = found.filter(({ kind }) => kind === 'role').map((role) => partiesOf(role).map(objectName));
+  const members = new Set(roles.flatMap(([project = '', member = '']) => (blocked.has(project) ? [member] : [])));
+  const until = 'its project is deleted';
+  const kept = [...retained];
+  const rest = changes.flatMap((change): readonly ObjectChange[] => {
+    if (change.action !== 'delete' || change.blocked !== undefined || !members.has(objectName(change.found)))
+      return [change];
+    if (change.found.fields['enabled'] === true) return [{ ...change, action: 'disable', until }];
+    kept.push({ found: change.found, until });
+    return [];
+  });
+  return { changes: rest, retained: kept };
 }
 
 function reasons(obstacles: readonly Obstacle[]): string {

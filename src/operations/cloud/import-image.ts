@@ -45,7 +45,9 @@ export async function importStaged(making: Making, id: string, deadlineMs: numbe
       const { tasks } = await send<{ readonly tasks: readonly Task[] }>(making, `image GET /images/${id}/tasks`);
       const failed = tasks.find(({ status }) => status === 'failure');
       if (failed === undefined) return notYet(image.status);
-      throw new Error(`Glance could not import it as ${image.disk_format}: ${failed.message}`);
+      throw new Error(
+        `Glance could not import it (${failed.message}). Check that the file has the format ${image.disk_format} and no backing file, and that /var/lib/glance has space; the log of glance-api has the cause`,
+      );
     },
   });
   if (format !== 'raw')

@@ -11,13 +11,18 @@ interface Seat {
   readonly digits: string;
 }
 
-/** `existing`: keys of the projects that hastack created. */
+/** `existing`: keys of the projects and users that hastack created. */
 export function withExistingNumbers(
   wanted: readonly WantedObject[],
-  existing: readonly string[],
+  existing: { readonly projects: readonly string[]; readonly users: readonly string[] },
 ): readonly WantedObject[] {
   const separate = new Set(wanted.filter((each) => each.kind === 'project' && !isNumbered(each)).map(({ key }) => key));
-  const courses = grouped(existing.filter((key) => !separate.has(key)).flatMap(seatIn), ({ course }) => course);
+  // One with a user of the same name is a student's, to which `projects` only adds something.
+  for (const key of existing.users) separate.delete(key);
+  const courses = grouped(
+    existing.projects.filter((key) => !separate.has(key)).flatMap(seatIn),
+    ({ course }) => course,
+  );
   const names = new Map(
     seatsOf(wanted)
       .map((seat) => [seat.key, existingKey(seat, courses.get(seat.course) ?? [])] as const)

@@ -27,7 +27,10 @@ const SEARCHES: Partial<Record<ObjectKind, Search>> = {
   network: async (reader, id) => portsInUse(reader, `network_id=${id}`),
   subnet: async (reader, id) => portsInUse(reader, `fixed_ips=subnet_id%3D${id}`),
   'security group': async (reader, id) => portsInUse(reader, `security_groups=${id}`),
-  router: async (reader, id) => floatingIps(reader, `router_id=${id}`),
+  router: async (reader, id) => {
+    const { router } = await send<{ readonly router: Owned }>(reader, `network GET /routers/${id}`);
+    return [...(await floatingIps(reader, `router_id=${id}`)), ...(await foreignInterfaces(reader, router))];
+  },
   image: async (reader, id) => imageObstacles(reader, await send<RawImage>(reader, `image GET /images/${id}`)),
 };
 
@@ -62,9 +65,18 @@ async function inProject(reader: Reader, id: string): Promise<readonly Obstacle[
   const children = await list<Named>('identity', `/projects?parent_id=${id}`, 'projects');
   const networks = await list<Owned>('network', `/networks?project_id=${id}`, 'networks');
   const routers = await list<Owned>('network', `/routers?project_id=${id}`, 'routers');
+  // Asked for the groups of one project, Neutron would create its default group.
+  const groups = await list<Owned>(
+    'network',
+    '/security-groups?fields=id&fields=name&fields=project_id',
+    'security_groups',
+  );
   const used = await Promise.all([
+    ...groups
+      .filter((group) => group.project_id === id)
+      .map(async (group) => portsInUse(reader, `security_groups=${group.id}`, `its security group ${group.name}`)),
     ...routers.map(async (router) => foreignInterfaces(reader, router)),
-    ...networks.map(async (network) => portsInUse(reader, `network_id=${network.id}`, { network })),
+    ...networks.map(async (network) => portsInUse(reader, `network_id=${network.id}`, `its network ${network.name}`)),
     ...(await imagesOf(list, id)).map(async (image) => imageObstacles(reader, image)),
   ]);
   return [
@@ -82,7 +94,7 @@ async function foreignInterfaces(reader: Reader, router: Owned): Promise<readonl
         port.project_id !== router.project_id &&
         port.description !== reader.mark.description,
     )
-    .map((port) => ({ text: `its router ${router.name} has port ${port.id} of another project`, goesWith: [] }));
+    .map((port) => ({ text: `router ${router.name} has port ${port.id} of another project`, goesWith: [] }));
 }
 
 /** Glance deletes neither a protected image nor one that has copy-on-write clones in Ceph. */
@@ -98,20 +110,35 @@ async function imageObstacles(reader: Reader, image: RawImage): Promise<readonly
     `/servers/detail?all_tenants=1&image=${image.id}`,
     'servers',
   );
-  return instances.map(({ id, name, tenant_id: project }) => ({
-    text: `instance ${name} (${id}) is a clone of image ${image.name}`,
-    goesWith: [id, project],
-  }));
+  const volumes = await listIn(reader)<Volume>('volume', '/volumes/detail?all_tenants=1', 'volumes');
+  const clone = (what: string, goesWith: readonly string[]): Obstacle => ({
+    text: `${what} is a clone of image ${image.name}`,
+    goesWith,
+  });
+  return [
+    ...instances.map(({ id, name, tenant_id: project }) => clone(`instance ${name} (${id})`, [id, project])),
+    ...volumes
+      .filter((volume) => volume.volume_image_metadata?.image_id === image.id)
+      .map((volume) =>
+        clone(`volume ${volume.id}`, [
+          volume['os-vol-tenant-attr:tenant_id'],
+          ...volume.attachments.map(({ server_id: id }) => id),
+        ]),
+      ),
+  ];
 }
 
-/** `within`: the network goes with its project, which detaches only its own routers. */
-async function portsInUse(
-  reader: Reader,
-  query: string,
-  within?: { readonly network: Owned },
-): Promise<readonly Obstacle[]> {
+interface Volume {
+  readonly id: string;
+  readonly 'os-vol-tenant-attr:tenant_id': string;
+  readonly attachments: readonly { readonly server_id: string }[];
+  readonly volume_image_metadata?: { readonly image_id?: string };
+}
+
+/** `within`: names an object that goes with its project, which detaches only its own routers. */
+async function portsInUse(reader: Reader, query: string, within?: string): Promise<readonly Obstacle[]> {
   const ports = (await portsOf(reader, query)).filter((port) => !isServicePort(port) && !isSparePort(reader, port));
-  const what = within === undefined ? 'it' : `its network ${within.network.name}`;
+  const what = within ?? 'it';
   const obstacles: Obstacle[] = [];
   for (const port of ports) {
     // oxlint-disable-next-line no-await-in-loop

@@ -52,6 +52,7 @@ export interface RawImage extends Named {
   readonly min_ram: number;
 }
 export interface Owned extends Named {
+  readonly created_at?: string;
   readonly project_id: string;
   readonly tags?: readonly string[];
 }

@@ -1,9 +1,9 @@
 // From what is wanted and what was found to the plan that is shown and applied: the differences, the grace period,
 // and for each removal what it contains and what blocks it. Only reads from the cloud.
 import { limiter } from '../../lib/limit.ts';
-import { isRemoval } from '../../model/cloud-objects.ts';
+import { isRemoval, objectName, partiesOf } from '../../model/cloud-objects.ts';
 import type { CloudObject, FoundObject, WantedObject } from '../../model/cloud-objects.ts';
-import { withObstacles, withPossibleRenames } from './blocked.ts';
+import { withMembersKept, withObstacles, withPossibleRenames } from './blocked.ts';
 import { withGrace } from './grace.ts';
 import type { CloudPlan } from './grace.ts';
 import { livesIn } from './inhabitants.ts';
@@ -22,8 +22,11 @@ interface Review extends Pick<Making, 'session' | 'mark' | 'clock' | 'signal'> {
 }
 
 export async function reviewedPlan(review: Review): Promise<CloudPlan> {
-  const { wanted, found, given, graceDays, clock } = review;
-  const planned = withPossibleRenames(planObjects(wanted, found), given);
+  const { wanted, given, graceDays, clock } = review;
+  const found = withoutForeignMarks(review);
+  const marked = new Set(found.filter(({ made }) => made).map(objectName));
+  const adopted = wanted.filter((object) => !marked.has(objectName(object)));
+  const planned = withPossibleRenames(planObjects(wanted, found), given, adopted);
   const { changes, retained } = withGrace(planned, { wanted, graceDays, now: clock.now() });
   const limit = limiter(AT_ONCE);
   const obstacles = new Map<string, readonly Obstacle[]>();
@@ -34,5 +37,20 @@ export async function reviewedPlan(review: Review): Promise<CloudPlan> {
       return { ...change, holds: await livesIn(review, change.found) };
     });
   });
-  return withObstacles({ changes: await Promise.all(described), retained }, obstacles);
+  const plan = withObstacles({ changes: await Promise.all(described), retained }, obstacles);
+  // A member that stays keeps its domain.
+  return withObstacles(withMembersKept(plan, found), obstacles);
+}
+
+/** Any member can copy a description or a tag. A mark counts only in projects that this spec manages or managed. */
+function withoutForeignMarks({ wanted, found, given }: Review): readonly FoundObject[] {
+  const projectOf = (object: Review['given'][number]): string | undefined =>
+    partiesOf(object).find(({ kind }) => kind === 'project')?.key;
+  const managed = new Set(
+    [...wanted, ...given, ...found.filter(({ kind, made }) => kind === 'project' && made)].map(projectOf),
+  );
+  return found.map((object) => {
+    const project = projectOf(object);
+    return project === undefined || managed.has(project) ? object : { ...object, made: false, notes: undefined };
+  });
 }

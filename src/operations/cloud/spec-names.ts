@@ -1,5 +1,6 @@
 // Gives each object that hastack created its name in the spec, whatever it has been renamed to in the cloud. Everything
 // after this step compares by name, so a rename changes nothing. Pure.
+import { grouped } from '../../lib/grouped.ts';
 import { keyOf, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { CloudObject, ObjectKind } from '../../model/cloud-objects.ts';
 import { namesOf } from './found.ts';
@@ -37,12 +38,24 @@ export function withSpecNames(lists: RawLists, naming: Naming): RawLists {
     images: named('image', lists.images, ({ owner, visibility }) =>
       owner === naming.adminProject || visibility === 'public' ? '' : String(owner),
     ),
-    networks: named('network', lists.networks, (item) =>
+    networks: named('network', withoutCopiedMarks(lists.networks, naming.mark), (item) =>
       item.project_id === naming.adminProject ? '' : projectOf(item),
     ),
-    routers: named('router', lists.routers, projectOf),
-    securityGroups: named('security group', lists.securityGroups, projectOf),
+    routers: named('router', withoutCopiedMarks(lists.routers, naming.mark), projectOf),
+    securityGroups: named('security group', withoutCopiedMarks(lists.securityGroups, naming.mark), projectOf),
   };
+}
+
+/** Of several objects in a project with the same name in their mark, hastack created the oldest. */
+function withoutCopiedMarks<T extends Owned>(items: readonly T[], mark: Mark): readonly T[] {
+  const nameOf = (item: T): string | undefined => notesInDescription(mark, item)?.name;
+  const oldestFirst = items
+    .filter((item) => nameOf(item) !== undefined)
+    .toSorted((a, b) => (a.created_at ?? '').localeCompare(b.created_at ?? ''));
+  const copies = new Set(
+    [...grouped(oldestFirst, (item) => `${item.project_id} ${nameOf(item)}`).values()].flatMap((same) => same.slice(1)),
+  );
+  return items.map((item) => (copies.has(item) ? { ...item, description: '' } : item));
 }
 
 /** `scopeOf`: the key of the domain or project that an item is in. */

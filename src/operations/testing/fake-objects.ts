@@ -46,7 +46,7 @@ function page(asked: Asked, { list, items }: { readonly list: string; readonly i
 
 function valuesOf(row: Row, name: string): readonly string[] {
   if (name === 'visibility') return [String(row[name]), 'all'];
-  if (name === 'os_hidden') return [String(row[name] ?? false)];
+  if (name === 'os_hidden') return [String(row[name] === true)];
   if (name !== 'fixed_ips') return [row[name]].flat().map(String);
   return (row[name] as readonly Given[]).map((each) => `subnet_id=${String(each['subnet_id'])}`);
 }
@@ -337,7 +337,7 @@ const computeRoutes: readonly (readonly [string, Handler])[] = [
   ['GET /volume/v3/[^/]+/snapshots', (asked) => page(asked, { list: 'snapshots', items: rows(asked, 'snapshots') })],
   ...specs(`/volume/v3/[^/]+/types/${ID}/extra_specs`, 'types'),
   ...collection({ root: '/volume/v3/[^/]+/types', table: 'types', key: 'volume_type', list: 'volume_types', fields: () => ({ is_public: true, extra_specs: {} }) }),
-  ['GET /volume/v3/[^/]+/volumes', (asked) => page(asked, { list: 'volumes', items: rows(asked, 'volumes') })],
+  ['GET /volume/v3/[^/]+/volumes(?:/detail)?', (asked) => page(asked, { list: 'volumes', items: rows(asked, 'volumes') })],
   [`PATCH /image/v2/images/${ID}`, adminOnly((asked, id = '') => {
     const row = one(asked, 'images', id);
     for (const { path, value } of asked.body as unknown as readonly { readonly path: string; readonly value: unknown }[]) row[path.slice(1)] = value;
