@@ -50,6 +50,12 @@ it('offers the domains of all cloud files in Horizon, unless the operator config
   );
 });
 
+it('lengthens the read lease of Ceph only where there is one replica, and so no failover to delay', () => {
+  const single = { services: { ...services, ceph: { ...services['ceph'], hosts: ['ctl1'] } } };
+  expect(rendered(single, 'ceph.conf')).toContain('osd_pool_default_read_lease_ratio = 150');
+  expect(rendered({}, 'ceph.conf')).not.toContain('read_lease');
+});
+
 it('purges on one host at a time, after the days that the spec gives', () => {
   const starts = ['ctl1', 'ctl2', 'ctl3'].map(
     (host) => /OnCalendar=(.*)/.exec(rendered({}, 'hastack-nova-purge.timer', host))?.[1],

@@ -61,13 +61,21 @@ function networks({ cluster }: HostContext): OptionTable {
   };
 }
 
+const ONE_REPLICA: OptionTable = {
+  mon_allow_pool_size_one: true,
+  osd_crush_chooseleaf_type: 0,
+  // Of the heartbeat grace: a read lease of 10 minutes instead of 3.2 s. In Ceph 18.2.7 a PG without peers whose lease has expired
+  // stays `laggy`, and blocks all I/O. Later versions recheck it (PeeringState::proc_renew_lease).
+  osd_pool_default_read_lease_ratio: 150,
+};
+
 function poolDefaults({ cluster }: HostContext): OptionTable {
   const { size, minSize } = copiesOf(cluster);
   return {
     osd_pool_default_size: size,
     osd_pool_default_min_size: minSize,
     osd_pool_default_pg_autoscale_mode: 'off',
-    ...(size === 1 ? { mon_allow_pool_size_one: true, osd_crush_chooseleaf_type: 0 } : {}),
+    ...(size === 1 ? ONE_REPLICA : {}),
   };
 }
 
