@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 
 const MINUTE = 60_000;
+const HASTACK = './hastack';
 const directory = mkdtempSync(join(tmpdir(), 'hastack-test-'));
 // Not below /tmp, which may be a tmpfs: the disks of twins are created here.
 const labs = mkdtempSync('/var/tmp/hastack-test-');
@@ -28,7 +29,7 @@ const OTHERS = readdirSync('test/real')
 const PARTS = [
   { name: 'setup', command: ['sh', 'scripts/setup.sh'], minutes: 15 },
   // Installs the npm packages, which the parts below need, and builds.
-  { name: 'launcher', command: ['./hastack', '--version'], minutes: 15 },
+  { name: 'launcher', command: [HASTACK, '--version'], minutes: 15 },
   { name: 'gen:check', command: ['node', 'scripts/gen.mjs', '--check'], minutes: 1 },
   { name: 'typecheck', command: ['npm', 'run', '--silent', 'typecheck'], minutes: 5 },
   { name: 'lint', command: ['npm', 'run', '--silent', 'lint'], minutes: 5 },
@@ -38,7 +39,7 @@ const PARTS = [
   { ...vitest('unit', ['--project', 'unit']), minutes: 30 },
   { name: 'build', command: ['npm', 'run', '--silent', 'build'], minutes: 5 },
   { ...real('real', QUICK), minutes: 30 },
-  { name: 'rehearsal', command: ['./hastack', 'rehearse', 'examples/three-controllers.yaml'], minutes: 25 },
+  { name: 'rehearsal', command: [HASTACK, 'rehearse', 'examples/three-controllers.yaml'], minutes: 25 },
   { ...real('cloud', ['small-cloud']), minutes: 90 },
   { ...real('three-servers', ['three-servers']), minutes: 240, full: true },
   ...TWINS.map(([name, { tests }]) => ({
@@ -65,7 +66,7 @@ function real(name, tests) {
 function removeTwins() {
   if (process.env.HASTACK_KEEP_TWINS === '1') return;
   for (const name of readdirSync(labs)) {
-    const { status } = spawnSync('./hastack', ['lab', 'down', join(labs, name, 'cluster.yaml')], { stdio: 'inherit' });
+    const { status } = spawnSync(HASTACK, ['lab', 'down', join(labs, name, 'cluster.yaml')], { stdio: 'inherit' });
     if (status === 0) rmSync(join(labs, name), { recursive: true });
   }
 }
