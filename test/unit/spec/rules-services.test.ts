@@ -102,6 +102,14 @@ const SERVICES: readonly RuleCase[] = [
     follow: [['{ mode: single }', '{}']],
   },
   {
+    rule: 'not-deployable',
+    why: 'TLS to the backends',
+    edits: [['\nservices:', '\ntls: { backends: true }\nservices:']],
+    line: 'backends:',
+    says: /does not encrypt/,
+    follow: [['tls: { backends: true }', '']],
+  },
+  {
     rule: 'mirror-hosts',
     why: 'three servers',
     edits: [['  keystone: {', '  drbd: true\n  keystone: {']],
