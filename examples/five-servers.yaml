@@ -50,7 +50,7 @@ ssh: { user: root }
 
 # Only what differs from the preset. `false` leaves a service out, `hosts` says where it runs.
 services:
-  # a whole disk of each storage host; what is on it is lost
+  # a whole, empty disk of each storage host
   ceph: { devices: [/dev/disk/by-id/ceph-data] }
   # images and volumes in Ceph; etcd lets several volume services share the work
   glance: { store: ceph }

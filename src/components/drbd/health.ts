@@ -10,7 +10,7 @@ cs=$(value cs); ds=$(value ds); behind=$(value oos); behind=$(((\${behind:-0} + 
 case "$cs" in
 '' | Unconfigured) echo 'DRBD does not run'; exit 1 ;;
 StandAlone)
-  echo 'not mirrored: both servers may have written while they were apart. Decide whose data go; there: drbdadm secondary ${MIRROR}; drbdadm connect --discard-my-data ${MIRROR}. Then on the other: drbdadm connect ${MIRROR}'
+  echo 'not mirrored: both servers may have written while they were apart. Decide whose writes to discard, and back up that disk. There: [DESTRUCTIVE: discards its writes since the split] drbdadm secondary ${MIRROR}; drbdadm connect --discard-my-data ${MIRROR}. Then on the other: drbdadm connect ${MIRROR}'
   exit 1 ;;
 Connected | VerifyS | VerifyT)
   case "$ds" in
