@@ -45,7 +45,7 @@ it.each<readonly [string, CephReach, readonly unknown[]]>([
     { monitors: 3, silent: [], answers: [opens, { user: 'cinder', state: 'closed', pool: 'vms' }] },
     [
       expect.stringMatching(
-        /may not use the pool vms .*ceph auth caps client\.cinder .*osd 'profile rbd pool=fast, profile rbd-read-only pool=images, profile rbd pool=vms'/,
+        /may not use the pool vms .*ceph auth caps client\.cinder .*osd 'profile rbd pool=fast, profile rbd pool=images, profile rbd pool=vms'/,
       ),
     ],
   ],

@@ -16,9 +16,9 @@ it('says why nothing is known, and draws nothing then', () => {
     said({ ...unknown, state: 'known' }),
   ];
   expect(all.map((text) => text.includes('svg'))).toEqual([false, false, false, false]);
-  expect(all[1]).toContain('Nothing is kept over time');
+  expect(all[1]).toContain('No metrics are stored');
   expect(all[2]).toContain('Prometheus does not answer. ctl1 is off');
-  expect(all[3]).toContain('has measured nothing of it yet');
+  expect(all[3]).toContain('has no metrics for this server yet');
 });
 
 it('leaves a gap where nothing was measured, and says since when it was', () => {

@@ -11,6 +11,8 @@ export const EN_COMPONENTS: Readonly<Record<string, string>> = {
   placement: 'Placement',
   nova: 'Nova control plane',
   'nova-compute': 'Nova compute',
+  'nova-host-mapping': 'Nova cell mapping',
+  'token-check': 'API authentication',
   neutron: 'Neutron (networking)',
   'ovn-central': 'OVN databases',
   cinder: 'Cinder (volumes)',

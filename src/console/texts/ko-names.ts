@@ -12,6 +12,8 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   placement: 'Placement',
   nova: 'Nova 컨트롤 플레인',
   'nova-compute': 'Nova 컴퓨트',
+  'nova-host-mapping': 'Nova 셀 매핑',
+  'token-check': 'API 인증',
   neutron: 'Neutron (네트워크)',
   'ovn-central': 'OVN 데이터베이스',
   'ovn-host': 'OVN 컨트롤러',

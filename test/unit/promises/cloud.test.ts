@@ -30,6 +30,11 @@ async function storedCloud(folder: string, edit = (text: string): string => text
     const [name, id, row] = JSON.parse(line) as [string, string, Row];
     table(cloud.state, name).set(id, row);
   }
+  // The fake cloud of 79f3b233 left a router's ports without a project. Neutron gives them the router's (db/l3_db.py).
+  for (const port of table(cloud.state, 'ports').values()) {
+    const router = table(cloud.state, 'routers').get(String(port['device_id']));
+    if (router !== undefined) Object.assign(port, { project_id: router.project_id });
+  }
   const path = join(folder, 'cloud.yaml');
   const files = [parseCloudFile(edit(readFileSync(path, 'utf8')), path).file ?? expect.unreachable(path)];
   return {
@@ -58,6 +63,7 @@ describe.each(promisingVersions('cloud'))('the cloud objects of %s', (version) =
     const { changes } = await planCloud({ ...(await storedCloud(folder)), wanted: [] });
     const owned = changes.flatMap((each) => (each.action === 'delete' ? `${each.found.kind} ${each.found.key}` : []));
     expect(owned.toSorted()).toEqual(promised(version, 'cloud/owned'));
+    expect(changes.filter((each) => 'blocked' in each)).toEqual([]);
   });
 
   it('keep their names and passwords when a course grows', async () => {

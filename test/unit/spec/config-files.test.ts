@@ -8,7 +8,7 @@ import { fakeIdentity } from '../../support/fake-identity.ts';
 import { cloudCluster } from '../../support/sample-cluster.ts';
 
 /** Drop-ins that several services have under one base name, and units of our own: overridden by path. */
-const BY_PATH = /\/|hastack[^/]*\.(conf|service|timer)$/;
+const BY_PATH = /\/|hastack[^/]*\.(conf|service|socket|timer)$/;
 
 /** Every name under which rendering a cloud asks for overrides. */
 function overridable(): ReadonlySet<string> {

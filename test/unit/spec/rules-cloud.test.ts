@@ -5,6 +5,18 @@ import type { RuleCase } from '../../support/spec-rules.ts';
 
 const CLOUD: readonly RuleCase[] = [
   {
+    rule: 'cpu-model-overridden',
+    why: 'another cpu_mode',
+    edits: [
+      ['ctl1: { roles: [control, network]', 'ctl1: { roles: [control, network, compute]'],
+      ['  keystone: {', '  nova: { cpuModel: Haswell }\n  glance: { hosts: [ctl1] }\n  keystone: {'],
+      ['config:\n', 'config:\n  nova.conf: { libvirt: { cpu_mode: host-passthrough } }\n'],
+    ],
+    line: 'cpuModel:',
+    says: /no effect on ctl1/,
+    follow: [['  nova.conf: { libvirt: { cpu_mode: host-passthrough } }\n', '']],
+  },
+  {
     rule: 'image-store',
     why: 'files on three hosts',
     edits: [['  keystone: {', '  glance: { store: file }\n  keystone: {']],
