@@ -11,8 +11,11 @@ import { localTransport } from '../../src/remote/local.ts';
 import type { Session } from '../../src/remote/transport.ts';
 
 const PROGRAM = '/usr/bin/prometheus-alertmanager';
-/** Where the clusters of tests have it. */
-const ADDRESS = /10\.10\.10\.1[123]:9093/g;
+/**
+ * The host and port of every URL: scripts run on this machine, and must never contact the addresses of a sample cluster.
+ * Alertmanager also answers the /-/ready that is meant for Prometheus.
+ */
+const ADDRESS = /(?<=https?:\/\/)[^/\s'"]+/g;
 
 export const hasAlertmanager = existsSync(PROGRAM);
 
