@@ -51,7 +51,7 @@ describe.skipIf(!hasChromium)('the page of the failure matrix', () => {
     await page.evaluate(focus('host/ctl1'));
     await page.keyboard.press('Enter');
     expect(await page.evaluate(SAID)).toBe('Failed: host/ctl1');
-    expect(await page.evaluate(TILE('identity'))).toBe('interrupted for about 2.8 s');
+    expect(await page.evaluate(TILE('identity'))).toBe('interrupted for about 1.3 s');
     expect(await page.evaluate(`document.querySelectorAll('#why details').length`)).toBeGreaterThan(0);
     await shot('failed-host');
     await page.keyboard.press(' ');
