@@ -32,6 +32,8 @@ export interface FakeCloud {
   memoryMiB: number;
   /** Requests so far: `GET /v2.1/servers/detail`. */
   readonly asked: string[];
+  /** An action on an instance is answered only when this has resolved. */
+  actionsWaitFor: Promise<unknown>;
   close(): Promise<void>;
 }
 
@@ -47,12 +49,14 @@ export async function fakeCloud(count: number, hosts: readonly string[]): Promis
     disabled: new Set<string>(),
     reasons: new Map<string, string>(),
     memoryMiB: 1024 * 1024,
+    actionsWaitFor: Promise.resolve<unknown>(undefined),
     hosts,
   };
   const server = createServer((request, response) => {
     const url = new URL(request.url ?? '/', `http://${request.headers.host ?? ''}`);
     asked.push(`${request.method ?? ''} ${url.pathname}`);
-    void bodyOf(request).then((body) => {
+    void bodyOf(request).then(async (body) => {
+      if (url.pathname.endsWith('/action')) await cloud.actionsWaitFor;
       const { status = 200, answer } = answerTo({ url, body, method: request.method ?? '', cloud });
       response.writeHead(status, { 'content-type': 'application/json', 'x-subject-token': 'a-token' });
       response.end(answer === undefined ? '' : JSON.stringify(answer));
