@@ -19,7 +19,8 @@ export default defineConfig({
           setupFiles: ['test/support/seed.ts'],
           // Some tests wait for clocks and processes: on two cores a third worker works meanwhile.
           maxWorkers: 3,
-          testTimeout: 20_000,
+          // Only ends tests that hang: property tests take 45 s on two slow, busy cores.
+          testTimeout: 90_000,
           hookTimeout: 60_000,
         },
       },

@@ -1,22 +1,24 @@
 // What audit and doctor have once found in the cases of the field stays found; `npm run field` shows all of them.
 import { join, resolve } from 'node:path';
 
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 
 import { inputText, isGood, judge, readCases } from '../../src/cli/testing/field.ts';
 
 const DIRECTORY = resolve(import.meta.dirname, '../field');
 
-describe.each(readCases(DIRECTORY))('$name', (fieldCase) => {
-  const { command, names, folder, first, now } = fieldCase;
+for (const fieldCase of readCases(DIRECTORY)) {
+  const { name: title, command, names, folder, first, now } = fieldCase;
 
-  it.runIf(command === 'doctor' && names.length > 0)('has an answer that its log does not say itself', () => {
-    const text = inputText(folder);
-    expect(names.filter((name) => new RegExp(name, 'i').test(text))).not.toEqual(names);
-  });
+  if (command === 'doctor' && names.length > 0)
+    it(`${title} has an answer that its log does not say itself`, () => {
+      const text = inputText(folder);
+      expect(names.filter((name) => new RegExp(name, 'i').test(text))).not.toEqual(names);
+    });
 
-  it.runIf(isGood(now ?? first))(`is ${now ?? first}`, async () => {
-    const { outcome, others, screen } = await judge(fieldCase, { withOthers: false });
-    expect(outcome, `${join(folder, 'case.yaml')}\n${others.join('\n')}\n${screen}`).toBe(now ?? first);
-  });
-});
+  if (isGood(now ?? first))
+    it(`${title} is ${now ?? first}`, async () => {
+      const { outcome, others, screen } = await judge(fieldCase, { withOthers: false });
+      expect(outcome, `${join(folder, 'case.yaml')}\n${others.join('\n')}\n${screen}`).toBe(now ?? first);
+    });
+}
