@@ -133,7 +133,10 @@ describe.skipIf(TWINS === undefined)('everyday operations', { timeout: 20 * MINU
     await member.run(`volume backup create --name ${NAME} ${original}`);
     undo.push([member, `volume backup delete ${NAME}`]);
     await member.wait(`volume backup show ${NAME}`, 'available');
-    await member.run(`volume backup restore --force ${NAME} ${restored}`);
+    // The client of Debian 12 fails to print Cinder's answer, after the restore has begun.
+    await member
+      .run(`volume backup restore --force ${NAME} ${restored}`)
+      .catch((error) => expect(String(error)).toContain('non-iterable VolumeBackupsRestore'));
     await member.wait(`volume show ${restored}`, 'available');
     expect(await digest(restored)).toBe(await digest(original));
   });
@@ -178,7 +181,7 @@ describe.skipIf(TWINS === undefined)('everyday operations', { timeout: 20 * MINU
     const before = await count(deleted);
     await onController(`systemctl start hastack-${service}-purge`);
     expect(await count(deleted)).toBe(before);
-    await onController(`runuser -u ${service} -- /usr/local/lib/hastack/${service}-purge 0`);
+    await onController(`systemd-run --wait --uid ${service} /usr/local/lib/hastack/${service}-purge 0`);
     expect(await count(deleted)).toBe(0);
   });
 
