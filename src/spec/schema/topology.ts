@@ -63,6 +63,16 @@ const bmc = z
     system: value.label
       .optional()
       .describe('Which system of a Redfish board this host is, as the board names it; needed where it has several.'),
+    timeout: z
+      .int()
+      .min(40)
+      .max(600)
+      .optional()
+      .describe('Seconds that the BMC may take to switch power during fencing; 120 unless given.'),
+    verifyIdentity: z
+      .boolean()
+      .optional()
+      .describe("false skips the comparison of the BMC's UUID and serial number with the host's."),
   })
   .meta({ title: 'a baseboard management controller', examples: ['{ kind: redfish, address: 10.10.9.21 }'] });
 

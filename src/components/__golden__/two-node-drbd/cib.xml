@@ -1,6 +1,8 @@
 <primitive id="fence-srv1" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-srv1-meta">
     <nvpair id="fence-srv1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-srv1-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-srv1-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-srv1-board">
     <nvpair id="fence-srv1-board-ip" name="ip" value="10.10.9.11"/>
@@ -10,14 +12,23 @@
     <nvpair id="fence-srv1-board-pcmk_host_list" name="pcmk_host_list" value="srv1"/>
     <nvpair id="fence-srv1-board-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
     <nvpair id="fence-srv1-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-srv1-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-srv1-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-srv1-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-srv1-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-srv1-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-srv1-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="180s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-srv1-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-srv1-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
 <primitive id="fence-srv2" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-srv2-meta">
     <nvpair id="fence-srv2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-srv2-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-srv2-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-srv2-board">
     <nvpair id="fence-srv2-board-ip" name="ip" value="10.10.9.12"/>
@@ -27,8 +38,15 @@
     <nvpair id="fence-srv2-board-pcmk_host_list" name="pcmk_host_list" value="srv2"/>
     <nvpair id="fence-srv2-board-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
     <nvpair id="fence-srv2-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-srv2-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-srv2-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-srv2-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-srv2-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-srv2-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-srv2-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="180s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-srv2-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-srv2-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
