@@ -2,7 +2,7 @@
 //
 // These are no health checks: they are about the whole cluster, and too dear to be asked every second. The history of fencing
 // has no reasons; they stand in the journal of the member that asked for it, which is read only around that moment.
-// Sources: Pacemaker 3.0, unpack.c (pe_fence_node), fenced_remote.c (manual confirmation); instance-ha/silence.ts
+// Sources: Pacemaker 3.0, unpack.c (pe_fence_node), fenced_remote.c (manual confirmation); instance-ha/programs/watcher.py
 import type { Script } from '../../model/resource.ts';
 import { ASK_CLUSTER, parseClusterState, whoKnows } from './cluster-state.ts';
 import type { ClusterState, Failure, Fencing, NodeState } from './cluster-state.ts';
