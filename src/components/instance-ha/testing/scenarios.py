@@ -2,6 +2,7 @@
 import unittest
 from collections.abc import Callable
 from typing import Any
+from unittest import mock
 
 from api_model import view
 from capacity import unplaced
@@ -9,8 +10,9 @@ from cloud import parse_server, parse_uptime
 from deployment import EVACUATING, RELEASED, Deployment
 from gate import Gate, run
 from nova_model import NO_STATE, SHUTDOWN, Instance
+from simulate import SABOTAGE
 from system import ECHO_REQUEST
-from world import Machine, World
+from world import Machine, Violation, World
 
 
 class Scenario(unittest.TestCase):
@@ -81,6 +83,10 @@ class Hosts(Scenario):
         self.pacemaker.record_fencing("a", "ctl1")
         self.world.wait(600)
         self.assertEqual((self.nova.migrations, self.nova.services["a"].reason), ([], RELEASED))
+
+    def test_trusting_the_fencing_alone_runs_it_twice(self) -> None:
+        with mock.patch(*SABOTAGE["trust-fencing"]), self.assertRaisesRegex(Violation, "two copies"):
+            self.test_fenced_host_that_runs_again_is_not_evacuated()
 
     def test_outage_of_most_hosts_evacuates_nothing(self) -> None:
         self.start()
