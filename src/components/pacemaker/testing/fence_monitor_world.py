@@ -14,7 +14,7 @@ from typing import Any, Callable
 MEMBERS = ["ctl1", "ctl2", "ctl3"]
 HOSTS = ["cmp1", "cmp2", "cmp3", "cmp4"]
 # The connection's history on ctl2: operation, interval, call id, result.
-HISTORIES = {
+HISTORIES: dict[str, list[tuple[str, int, int, int]]] = {
     "connected": [("start", 0, 1, 0), ("monitor", 5000, 2, 0)],
     "failed": [("monitor", 5000, 2, 0), ("monitor", 5000, 2, 1)],
     "retrying": [("start", 0, 5, 1), ("start", 0, -1, 193)],
@@ -105,7 +105,7 @@ def main() -> None:
     program.update(run=world.run, responds=world.responds, log=lambda _: None, time=types.SimpleNamespace(**clock))
     program["ThreadPoolExecutor"] = lambda _: types.SimpleNamespace(submit=submit)
     hosts = {h: {"address": h, "agent": "fence_redfish", "input": h, "watchdog": h == "cmp4"} for h in HOSTS}
-    config = {"members": MEMBERS, "hosts": hosts, "port": 0, "confirmSeconds": 10, "fenceSeconds": 60}
+    config: dict[str, Any] = {"members": MEMBERS, "hosts": hosts, "port": 0, "confirmSeconds": 10, "fenceSeconds": 60}
     monitors: dict[str, Any] = {}
     for world.phase in json.load(sys.stdin):
         for _ in range(world.phase["seconds"] // 2):
