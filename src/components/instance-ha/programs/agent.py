@@ -76,7 +76,7 @@ class Agent:
         records, fenced, now = self.cluster.load(), self.cluster.fenced(), self.system.monotonic()
         self.fenced_since = {host: self.fenced_since.get(host, now) for host in fenced}
         self.cluster.acknowledge_returns(set(fenced))
-        unhandled = [host for host, each in fenced.items() if each.id != records.get(host, Record()).handled]
+        unhandled = [host for host, each in fenced.items() if not each.matches(records.get(host, Record()).handled)]
         # Nova is left alone while a silent controller awaits its fencing: the request might hang on that host.
         is_awaiting = any(missed < IDLE for missed in self.watcher.missed.values())
         if not self.is_busy and not unhandled and now - self.reconciled < (2 * IDLE if is_awaiting else IDLE):
@@ -137,8 +137,9 @@ class Agent:
         for host in sorted(self.cluster.members & fenced.keys()):
             is_overdue = now - max(self.fenced_since[host], self.reconciled) >= WITHOUT_NOVA_DEADLINE
             if is_overdue and not fenced[host].is_confirmed and self.bmcs[host].power_on_is_due(WITHOUT_NOVA_DEADLINE):
-                self.cluster.require_leader()
-                self.bmcs[host].power_on()
+                if not self.cluster.is_in_maintenance(host):
+                    self.cluster.require_leader()
+                    self.bmcs[host].power_on()
 
     def survey(self) -> None:
         # It takes a while in a large cloud, and a silent host may be about to need the agent.

@@ -1,4 +1,4 @@
-"""Requests to Nova, Placement and Neutron. None is repeated here: Nova would start a second evacuation.
+"""Requests to Nova, Placement, Neutron and Cinder. None is repeated here: Nova would start a second evacuation.
 
 Source: Nova 2025.1, api/openstack/compute/{services,migrations,evacuate,hypervisors}.py
 """
@@ -111,6 +111,19 @@ class Cloud:
             if port["binding:host_id"] != server.host:
                 binding = {"port": {"binding:host_id": server.host}}
                 self.request("network", "PUT", f"/v2.0/ports/{port['id']}", json=binding)
+
+    def volume_without_attachment(self, server: Server) -> str:
+        """A failed evacuation can delete an attachment. A reboot then drops the volume (_delete_dangling_bdms)."""
+        path = f"/servers/{server.id}/os-volume_attachments"
+        for each in self.compute("GET", path, microversion="2.89")["volumeAttachments"]:
+            try:
+                if each["attachment_id"]:
+                    self.request("volumev3", "GET", f"/attachments/{each['attachment_id']}", microversion="3.27")
+            except ApiError as error:
+                if error.status == 404:
+                    return str(each["volumeId"])
+                raise
+        return ""
 
     def hypervisors(self) -> dict[str, str]:
         """Ids by host. They are also the ids of the resource providers."""

@@ -5,6 +5,7 @@ Sources: Pacemaker 3.0, controld_remote_ra.c (node_fenced), fenced_remote.c; cib
 """
 import math
 from dataclasses import dataclass
+from datetime import datetime
 from xml.etree import ElementTree
 
 from records import Record
@@ -16,6 +17,8 @@ FENCING_SEEN = "hastack-fencing-seen"
 RECORD_SET = "hastack-evacuations"
 RECORD_PREFIX = "evacuation-"
 NO_MATCH = 105
+# Each controller dates a fencing by its own clock. No host returns and is fenced again within this many seconds.
+CLOCK_TOLERANCE = 10
 
 
 class Superseded(Exception):
@@ -24,9 +27,13 @@ class Superseded(Exception):
 
 @dataclass(frozen=True)
 class Fencing:
+    # Its time as Pacemaker prints it: node_fenced for a remote node, `completed` for a member.
     id: str
     # By stonith_admin --confirm, which hastack recover --without runs.
     is_confirmed: bool
+
+    def matches(self, other_id: str) -> bool:
+        return abs(fencing_time(self.id) - fencing_time(other_id)) <= CLOCK_TOLERANCE
 
 
 class Cluster:
@@ -73,8 +80,7 @@ class Cluster:
             for node in self.query("node_state", "//node_state[@remote_node='true']", "--no-children"):
                 host, when = node.get("uname", ""), node.get("node_fenced", "0")
                 if host in self.remotes and int(when) > 0:
-                    last = self.last_fencing(host)
-                    found[host] = Fencing(f"{when} {last.id}", last.is_confirmed)
+                    found[host] = Fencing(when, self.last_fencing(host).is_confirmed)
         absent = self.absent_members()
         self.acknowledged -= absent
         for host in sorted(absent):
@@ -95,7 +101,10 @@ class Cluster:
             self.acknowledged.add(host)
 
     def is_new(self, member: str, fencing: Fencing) -> bool:
-        return fencing.id != "" and self.attribute(FENCING_SEEN, "--node", member) != fencing.id
+        if not fencing.id:
+            return False
+        seen = self.attribute(FENCING_SEEN, "--node", member)
+        return fencing_time(fencing.id) > fencing_time(seen) + CLOCK_TOLERANCE
 
     def absent_members(self) -> set[str]:
         if not self.members:
@@ -110,7 +119,7 @@ class Cluster:
             for each in ElementTree.fromstring(history).iter("fence_event")
             if each.get("status") == "success" and each.get("action") in ("off", "reboot")
         ]
-        return max(done, key=lambda each: each.id, default=Fencing("", False))
+        return max(done, key=lambda each: fencing_time(each.id), default=Fencing("", False))
 
     def connected_remotes(self) -> set[str]:
         """The connection's last operation is a good monitor. crm_mon also calls a host online that is being dialled."""
@@ -137,6 +146,16 @@ class Cluster:
         if result.returncode != 0:
             raise RuntimeError(f"{argv[0]} failed: {result.stderr.strip()}")
         return result.stdout
+
+
+def fencing_time(text: str) -> float:
+    """Seconds since the epoch, from such a number, "2026-12-25 01:14:56.823877Z" or "... 02:14:56.823877 +01:00"."""
+    if text.isdigit():
+        return int(text)
+    try:
+        return datetime.fromisoformat(text.replace(" ", "T", 1).replace(" ", "")).timestamp()
+    except ValueError:  # No fencing is recorded.
+        return -math.inf
 
 
 def call_order(operation: ElementTree.Element) -> float:

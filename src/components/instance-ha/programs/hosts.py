@@ -73,7 +73,7 @@ class ComputeHost:
             self.since = self.had_target = self.system.monotonic()
 
     def is_handled(self) -> bool:
-        return self.fencing is not None and self.fencing.id == self.record.handled
+        return self.fencing is not None and self.fencing.matches(self.record.handled)
 
     def power(self) -> Power:
         """OFF also if the operator or the watchdog vouches for it."""

@@ -102,12 +102,19 @@ class Instances:
         self.cluster.save(self.host, self.record)
         try:
             for server, target in requests:
+                if server.state == "stopped" and self.is_starting(server):
+                    continue
                 if not is_safe() or self.system.time() - now > BATCH_WINDOW:
                     break
                 self.send(server, target, unsent.pop(server.id))
         finally:
             self.jobs.update(unsent)
             self.cluster.save(self.host, self.record)
+
+    def is_starting(self, server: Server) -> bool:
+        """Its owner may have started it since it was listed, and an evacuation would overwrite that task."""
+        current = self.cloud.server(server.id)
+        return current is not None and current.task == "powering-on"
 
     def new_job(self, server: Server) -> Job:
         settled = [each.key for each in self.migrations.get(server.id, [])]
@@ -174,6 +181,9 @@ class Instances:
         is_leftover = not job.restarts and server.task.startswith("rebuild")
         if server.task and not is_stuck and not is_leftover:
             return
+        if job.was_running and (volume := self.cloud.volume_without_attachment(server)):
+            job.restarts, job.failure = RESTARTS, f"volume {volume} lost its attachment; a reboot would detach it"
+            return
         self.cluster.require_leader()
         self.cloud.bind_ports(server)
         self.act(server, "os-resetState", state="error" if job.was_running else "active")
@@ -199,6 +209,8 @@ class Instances:
             if jobs.holds_slot(job, self.system.time()):
                 return ""
             return "its evacuation may be queued for " + ", ".join(jobs.possible_recipients(job, self.targets))
+        if job and job.restarts >= RESTARTS and job.failure:
+            return job.failure
         return obstacle if is_waiting else self.why_unprotected(server) or (job.failure if job else "")
 
     def act(self, server: Server, action: str, **arguments: str) -> None:

@@ -7,7 +7,8 @@ from records import Job, Step
 from settings import Settings
 
 # Tasks that only wait for the failed host. The owner of a dead instance usually asks for a reboot.
-HARMLESS_TASKS = ("reboot", "powering-", "image_")
+# Not powering-on: the returning host would start the guest before it checks the task (manager.py, start_instance).
+HARMLESS_TASKS = ("reboot", "powering-off", "image_")
 # Seconds before the second, third, ... attempt: five minutes in all.
 RETRY_AFTER = (5, 10, 20, 30, 40, 45, 50, 50, 50)
 # Seconds after the first attempt. Slow failures must not keep the host off for hours.

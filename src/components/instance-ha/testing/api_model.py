@@ -4,6 +4,8 @@ from typing import Any
 
 from nova_model import Instance, Nova
 
+POWER_TASKS = {"reboot": "rebooting_hard", "os-stop": "powering-off", "os-start": "powering-on"}
+
 
 @dataclass
 class Response:
@@ -30,6 +32,9 @@ class Api:
             response = Response(503)
         elif self.world.happens("cell database is down"):
             response = self.without_cell(path, options.get("microversion", ""))
+        elif path.startswith("/attachments/"):
+            status = 200 if self.nova.instances[path.split("/")[2]].has_attachment else 404
+            response = Response(500 if self.world.happens("Cinder's API fails") else status)
         elif method == "GET":
             response = Response(200, self.get(path.split("/")[1:], query))
         else:
@@ -55,6 +60,8 @@ class Api:
                 return {"servers": [view(each) for each in nova.instances.values() if each.host == query["host"]]}
             case ["servers", server]:
                 return {"server": view(nova.instances[server])}
+            case ["servers", server, "os-volume_attachments"]:
+                return {"volumeAttachments": [{"volumeId": f"{server}-data", "attachment_id": server}]}
             case ["os-migrations"]:
                 source = query["source_compute"]
                 return {"migrations": [dict(each) for each in nova.migrations if each["source_compute"] == source]}
@@ -111,7 +118,7 @@ class Api:
             return 202
         if instance.task:
             return 409
-        instance.task = "rebooting_hard" if "reboot" in body else "powering-off"
+        instance.task = POWER_TASKS[next(iter(body))]
         cast = self.nova.set_power(self.world.machines[instance.host], instance, instance.task)
         self.nova.services[instance.host].queue.append(cast)
         return 202

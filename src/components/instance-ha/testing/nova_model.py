@@ -26,6 +26,8 @@ class Instance:
     ephemeral: int = 0
     metadata: dict[str, str] = field(default_factory=dict)
     port_host: str = ""
+    # Whether Cinder still has the attachment that Nova has recorded for its volume.
+    has_attachment: bool = True
 
 
 @dataclass
@@ -201,7 +203,9 @@ class Nova:
         return instance.state != "error" and instance.power == RUNNING
 
     def set_power(self, machine: Machine, instance: Instance, task: str) -> Iterator[float]:
-        if instance.task != task:
+        if task == "rebooting_hard" and not instance.has_attachment:
+            raise Violation(f"lost disk: {instance.id} is rebooted without its volume")
+        if instance.task != task and task != "powering-on":
             return
         yield from self.pause(machine, 8)
         instance.task = None

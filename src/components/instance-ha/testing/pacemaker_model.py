@@ -1,10 +1,12 @@
 """Pacemaker's membership and fencing, and the output of its command-line tools."""
 from dataclasses import dataclass, field
+from datetime import datetime, timedelta, timezone
 
 from world import Machine, World
 
 NO_MATCH = 105
 WATCHDOG_TIMEOUT = 90
+CLOCKS = [(0.0, 0, "Z"), (-0.4, -5, " -05:00"), (1.3, 1, " +01:00")]
 
 
 @dataclass
@@ -13,7 +15,8 @@ class Node:
     # When contact was lost; 0 after a clean shutdown or a fencing.
     failed: float = 0
     fenced: int = 0
-    history: str = ""
+    # Time and delegate of each fencing.
+    history: list[tuple[float, str]] = field(default_factory=list)
     attributes: dict[str, str] = field(default_factory=dict)
 
 
@@ -64,9 +67,15 @@ class Pacemaker:
 
     def record_fencing(self, name: str, delegate: str) -> None:
         self.world.note(f"{name} is fenced by {delegate}")
-        node, now = self.nodes[name], self.world.stamp()
+        node = self.nodes[name]
         node.is_online, node.failed, node.fenced = False, 0, int(self.world.now)
-        node.history += f'<fence_event action="off" status="success" delegate="{delegate}" completed="{now}"/>'
+        node.history.append((self.world.now, delegate))
+
+    def fence_event(self, caller: str, when: float, delegate: str) -> str:
+        """Each controller has its own clock and time zone."""
+        skew, hours, zone = CLOCKS[self.controllers.index(caller)]
+        completed = f"{datetime.fromtimestamp(when + skew, timezone(timedelta(hours=hours))):%F %T.%f}{zone}"
+        return f'<fence_event action="off" status="success" delegate="{delegate}" completed="{completed}"/>'
 
     def run(self, caller: str, argv: tuple[str, ...]) -> tuple[int, str]:
         match argv:
@@ -82,7 +91,7 @@ class Pacemaker:
             case ("crm_attribute", *_):
                 return 0, self.attribute(dict(zip(argv, (*argv[1:], ""))))
             case ("stonith_admin", "--history", host, *_):
-                return document([self.nodes[host].history])
+                return document(["".join(self.fence_event(caller, *each) for each in self.nodes[host].history)])
             case ("stonith_admin", "--fence", host, *_):
                 return int(not self.fence(self.world.machines[host])), ""
             case ("stonith_admin", "--unfence", host, *_):

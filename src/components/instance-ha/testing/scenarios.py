@@ -1,6 +1,6 @@
 """Known failures and the agent's rules, one at a time, against the same models as simulate.py."""
 import unittest
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 from unittest import mock
 
@@ -66,6 +66,27 @@ class Hosts(Scenario):
             self.world.power_off(self.a)
             self.world.wait(300)
             self.assertEqual((self.a.is_on, self.nova.services["a"].reason), (False, None))
+
+    def test_next_leader_does_not_revive_a_fencing_that_the_host_returned_from(self) -> None:
+        self.start(converged=True)
+        self.pacemaker.leader = "b"
+        self.world.power_off(self.a)
+        self.world.wait(500)
+        self.pacemaker.nodes["a"].is_online = False
+        self.world.power_off(self.a)
+        self.pacemaker.leader = "c"
+        self.world.wait(300)
+        self.assertEqual((self.a.is_on, self.nova.services["a"].reason), (False, None))
+
+    def test_next_leader_does_not_handle_a_fencing_again(self) -> None:
+        for converged in (False, True):
+            self.start(converged=converged)
+            self.pacemaker.leader = self.pacemaker.controllers[1]
+            self.destroy("a")
+            self.until(lambda: self.nova.services["a"].reason == RELEASED)
+            self.pacemaker.leader = self.pacemaker.controllers[2]
+            self.world.wait(100)
+            self.assertEqual(self.logged("-> lost"), 1)
 
     def test_early_fencing_needs_off_from_the_bmc(self) -> None:
         for fault, count in (("power", 1), ("link", 0), ("maintenance", 0), ("outage", 0)):
@@ -188,6 +209,35 @@ class Instances(Scenario):
         self.assertEqual((self.a.guests, self.nova.instances["off"].state), ({"vm"}, "stopped"))
         self.assertEqual(self.pacemaker.properties, {})
 
+    def test_instance_whose_start_is_queued_waits_for_its_host(self) -> None:
+        for during_batch in (False, True):
+            stopped = Instance("vm", "a", state="stopped", power=SHUTDOWN)
+            self.start(Instance("first", "a"), stopped)
+            self.destroy("a")
+
+            def owner() -> Iterator[float]:
+                while during_batch and not self.nova.migrations:
+                    yield 0.04
+                self.assertEqual(self.cloud.api.act(stopped, {"os-start": None}), 202)
+
+            self.world.spawn(owner())
+            self.world.wait(150)
+            self.assertEqual(self.left(), {"vm": "Nova was at work on it: powering-on"})
+            self.a.is_broken = False
+            self.until(lambda: self.world.running_on("vm") == stopped.host == "a", 400)
+
+    def test_reboot_needs_every_volume_attachment(self) -> None:
+        lost = {"vm": "volume vm-data lost its attachment; a reboot would detach it"}
+        for has_attachment, host, left in ((True, "a", {}), (False, "", lost)):
+            self.start(Instance("vm", "a", has_attachment=has_attachment))
+            self.world.rates["Cinder fails"] = 1
+            self.world.planned.append("Cinder's API fails")
+            self.world.power_off(self.a)
+            self.until(lambda: self.logged("the evacuation failed"))
+            self.world.power_on(self.a)
+            self.world.wait(400)
+            self.assertEqual((self.world.running_on("vm"), self.left(), self.world.planned), (host, left, []))
+
     def test_local_disks_are_discarded_only_with_rebuild(self) -> None:
         for rebuild, left in ((False, "root scratch"), (True, "")):
             volume, scratch = Instance("vm", "a", has_image=False), Instance("scratch", "a", has_image=False)
@@ -243,6 +293,14 @@ class EarlierRelease(Scenario):
             self.until(self.is_evacuated)
             self.until(lambda: self.nova.is_up("a") and self.nova.services["a"].reason == after, 400)
             self.assertIn("hastack-fencing-seen", self.pacemaker.nodes["a"].attributes)
+
+    def test_released_host_in_maintenance_stays_off(self) -> None:
+        for is_nova_down in (False, True):
+            self.hand_over(RELEASED)
+            self.pacemaker.nodes["a"].attributes["maintenance"] = "true"
+            self.cloud.api.is_down = is_nova_down
+            self.world.wait(750)
+            self.assertFalse(self.a.is_on)
 
     def test_its_evacuation_is_repeated_only_if_it_fails(self) -> None:
         for error, requests in (("slow spawn", 1), ("Cinder fails", 2)):
