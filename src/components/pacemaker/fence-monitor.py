@@ -27,6 +27,7 @@ ATTRIBUTE = "hastack-fence-vote"
 # Prefix of the attributes by which the DC shows `status`, `recover` and the alerts a lost host that is not fenced yet.
 UNCLEAN = "hastack-unclean-"
 CONNECTIONS = "//lrm_resource[@type='remote']"
+OFFLINE_MEMBERS = "/cib[@have-quorum='1']/status/node_state[@crmd='0' or @crmd='offline']"
 NO_SUCH_OBJECT = 105
 POLL_SECONDS = 2
 # Allows for one lost SYN.
@@ -63,6 +64,8 @@ def query(*argv: str) -> Element:
 class Connection:
     holder: str | None = None
     pending: bool = False
+    # Its holder is offline. Until that member is fenced, Pacemaker neither monitors nor moves the connection.
+    orphaned: bool = False
     # Members with a history of it. Fencing a member erases that member's history.
     known_on: set[str] = field(default_factory=set)
     # As (member, call id). Failed starts are left out: they also follow a clean shutdown.
@@ -71,7 +74,11 @@ class Connection:
 
 def read_connections() -> dict[str, Connection]:
     connections: dict[str, Connection] = {}
-    for history in query("cibadmin", "--query", "--xpath", CONNECTIONS).iter("lrm_resource"):
+    found = query("cibadmin", "--query", "--xpath", f"{CONNECTIONS} | {OFFLINE_MEMBERS}")
+    offline = {each.get("uname") for each in found.iter("node_state")}
+    for history in found.iter("lrm_resource"):
+        if history.get("type") != "remote":
+            continue
         connection = connections.setdefault(history.attrib["id"], Connection())
         operations = [each.attrib for each in history]
         finished = [each for each in operations if each["call-id"] != "-1"]
@@ -81,13 +88,17 @@ def read_connections() -> dict[str, Connection]:
             for each in finished
             if each["rc-code"] != "0" and (each["interval"] != "0" or each["operation"].startswith("migrate"))
         )
+        is_offline = any(each.get("on_node", "") in offline for each in operations)
         # A monitor that fails at its first run stays recorded as pending.
         if any(each["call-id"] == "-1" and each["interval"] == "0" for each in operations):
-            connection.pending = True
+            connection.pending |= not is_offline
         elif finished:
             last = max(finished, key=lambda each: (int(each["call-id"]), each["rc-code"] != "0"))
             if last["rc-code"] == "0" and last["operation"] not in ("stop", "migrate_to"):
-                connection.holder = last.get("on_node", "")
+                if is_offline:
+                    connection.orphaned = True
+                else:
+                    connection.holder = last.get("on_node", "")
     return connections
 
 
@@ -136,8 +147,12 @@ def is_off(settings: Config) -> bool:
     return result.returncode == 2 and "Status: OFF" in result.stdout
 
 
-def power_off(config: Config, host: str) -> bool:
-    result = run("stonith_admin", "--fence", host, timeout=config["fenceSeconds"])
+def fenced_hosts(cib: Element) -> set[str]:
+    return {each.get("uname", "") for each in cib.iter("node_state") if each.get("node_fenced", "0") != "0"}
+
+
+def power_off(config: Config, host: str, action: str = "--fence") -> bool:
+    result = run("stonith_admin", action, host, timeout=config["fenceSeconds"])
     log(f"{host} is fenced" if result.returncode == 0 else f"fencing of {host} failed: {result.stderr.strip()}")
     return result.returncode == 0
 
@@ -157,7 +172,11 @@ def fence(config: Config, host: str) -> bool:
         f'<date_expression id="fencing-{host}-end" operation="lt" end="{end}"/></rule></rsc_location>'
     )
     run("cibadmin", "--modify", "--allow-create", "--scope", "constraints", "--xml-text", ban).check_returncode()
-    fenced = await_disconnected(host) and power_off(config, host)
+    # If a start fails under the ban, Pacemaker requests a reboot itself, and it merges only requests for the same
+    # action. The host stays off either way (pcmk_reboot_action).
+    fenced = await_disconnected(host) and (
+        host in fenced_hosts(query("cibadmin", "--query")) or power_off(config, host, "--reboot")
+    )
     lift_ban(host)
     return fenced
 
@@ -175,6 +194,7 @@ def await_disconnected(host: str) -> bool:
 @dataclass
 class Suspect:
     silent_since: float = math.inf
+    responds: bool = False
     unclean: bool = False
     attempts: int = 0
     retry_at: float = -math.inf
@@ -201,7 +221,7 @@ class Monitor:
             return
         self.is_idle = False
         cib = query("cibadmin", "--query")
-        fenced = down & {each.get("uname") for each in cib.iter("node_state") if each.get("node_fenced", "0") != "0"}
+        fenced = down & fenced_hosts(cib)
         # A member that has just started learns of earlier failures from the votes.
         reported = {host for vote in self.read_votes().values() for host in vote["suspects"]}
         failed = {host for host in down if self.has_failed(host, connections.get(host, Connection()))}
@@ -209,7 +229,9 @@ class Monitor:
         had_suspects = bool(self.suspects)
         self.suspects = {host: self.suspects.get(host, Suspect()) for host in sorted(suspects)}
         self.previous = connections
-        mass = self.is_mass_failure(len(suspects | fenced), len(self.config["hosts"]) - len(down))
+        orphaned = {host for host, each in connections.items() if each.orphaned}
+        healthy = {host for host in suspects & orphaned if self.suspects[host].responds}
+        mass = self.is_mass_failure(len((suspects | fenced) - healthy), len(self.config["hosts"]) - len(down - healthy))
         if suspects or had_suspects or reported:
             self.vote()
         self.decide(cib, mass)
@@ -219,7 +241,7 @@ class Monitor:
     def has_failed(self, host: str, connection: Connection) -> bool:
         before = self.previous.get(host, Connection())
         holder_lost = before.holder is not None and before.holder not in connection.known_on
-        return holder_lost or bool(connection.failures - before.failures)
+        return holder_lost or connection.orphaned or bool(connection.failures - before.failures)
 
     def is_mass_failure(self, lost: int, connected: int) -> bool:
         now = time.monotonic()
@@ -237,7 +259,8 @@ class Monitor:
             for host in self.suspects
         }
         for host, suspect in self.suspects.items():
-            suspect.silent_since = math.inf if probes[host].result() or abstains else min(suspect.silent_since, began)
+            suspect.responds = probes[host].result()
+            suspect.silent_since = math.inf if suspect.responds or abstains else min(suspect.silent_since, began)
         now = time.monotonic()
         silent = [h for h, each in self.suspects.items() if now - each.silent_since >= self.config["confirmSeconds"]]
         vote = json.dumps({"at": round(now, 1), "suspects": list(self.suspects), "unreachable": silent})

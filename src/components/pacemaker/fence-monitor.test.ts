@@ -13,6 +13,7 @@ const lost = (seconds: number, ...hosts: readonly string[]): object => ({ second
 const CONTROLLERS = ['ctl1', 'ctl2', 'ctl3'];
 const MOST = ['cmp1', 'cmp2', 'cmp3'];
 const FAILED = { seconds: 60, failed: ['cmp1'] };
+const HOLDER_UNFENCED = { seconds: 20, offline: ['ctl2'] };
 const RETRYING = { seconds: 60, retrying: ['cmp1'], silent: ['cmp1'] };
 
 it.each<[string, readonly object[]]>([
@@ -20,6 +21,7 @@ it.each<[string, readonly object[]]>([
   ['that only the DC reaches', [{ ...FAILED, blind: ['ctl2', 'ctl3'] }]],
   ['after Pacemaker has forgotten the failure', [lost(2, 'cmp1'), RETRYING]],
   ['that died with the holder of its connection', [{ seconds: 60, erased: ['cmp1'], silent: ['cmp1'] }]],
+  ['whose connection is on a dead, unfenced controller', [HOLDER_UNFENCED, { ...HOLDER_UNFENCED, silent: ['cmp1'] }]],
   ['whose failure the DC missed', [{ ...lost(4, 'cmp1'), killed: ['ctl1'] }, RETRYING]],
   ['after all monitors were restarted', [lost(4, 'cmp1'), { seconds: 4, killed: CONTROLLERS }, RETRYING]],
   ['that is off during a mass failure', [{ ...lost(300, ...MOST), off: ['cmp1'] }]],
@@ -36,6 +38,8 @@ it.each<[string, readonly object[]]>([
   ['a host reconnected and was then shut down', [lost(6, 'cmp1'), { seconds: 4 }, RETRYING]],
   ['most hosts are lost within seconds', [lost(6, 'cmp1'), lost(600, ...MOST)]],
   ['hosts return one by one after a mass failure', [lost(20, ...MOST), lost(50, 'cmp1')]],
+  ['only the holder of the connections is dead', [HOLDER_UNFENCED]],
+  ['most hosts of a dead holder are lost', [HOLDER_UNFENCED, { ...HOLDER_UNFENCED, silent: MOST }]],
   ['there is no quorum', [{ ...lost(60, 'cmp1'), quorum: 0 }]],
   ['the cluster is in maintenance mode', [{ ...lost(60, 'cmp1'), maintenance: true }]],
   [
@@ -57,7 +61,12 @@ it('backs off from a dead BMC, and shows the host as unclean until it is fenced 
 });
 
 it('keeps a host with a watchdog disconnected while it is fenced', () => {
-  expect(after(lost(20, 'cmp4')).actions).toEqual(['ban', 'fence cmp4', 'unban']);
+  expect(after(lost(20, 'cmp4')).actions).toEqual(['ban', 'reboot cmp4', 'unban']);
+  expect(after({ ...HOLDER_UNFENCED, silent: ['cmp4'] }).actions).toEqual(['ban', 'reboot cmp4', 'unban']);
+});
+
+it('does not repeat a fencing that the ban has triggered', () => {
+  expect(after({ ...lost(20, 'cmp4'), fencedUnderBan: ['cmp4'] }).actions).toEqual(['ban', 'unban']);
 });
 
 it('tells a hung host from one whose daemon answers or is down', () => {

@@ -38,12 +38,13 @@ class World:
     def history(self, host: str) -> str:
         state = next((each for each in HISTORIES if self.has(each, host)), "connected")
         operation = '<lrm_rsc_op on_node="ctl2" operation="{}" interval="{}" call-id="{}" rc-code="{}"/>'
-        return f'<lrm_resource id="{host}">{"".join(operation.format(*op) for op in HISTORIES[state])}</lrm_resource>'
+        operations = "".join(operation.format(*op) for op in HISTORIES[state])
+        return f'<lrm_resource id="{host}" type="remote">{operations}</lrm_resource>'
 
     def cib(self) -> str:
         marks = "".join(f'<nvpair name="hastack-unclean-{host}" value="{host}"/>' for host in self.unclean)
         states = [
-            f'<node_state id="{name}" uname="{name}" crmd="1700000000">'
+            f'<node_state id="{name}" uname="{name}" crmd="{0 if self.has("offline", name) else 1700000000}">'
             f'<transient_attributes>{marks if name == "ctl1" else ""}</transient_attributes></node_state>'
             for name in MEMBERS
         ] + [f'<node_state uname="{host}" node_fenced="1700000000"/>' for host in self.fenced]
@@ -59,9 +60,11 @@ class World:
             case ("cibadmin", "--query"):
                 return 0, self.cib()
             case ("cibadmin", "--query", *_):
-                return 0, f"<xpath-query>{''.join(map(self.history, HOSTS))}</xpath-query>"
+                offline = "".join(f'<node_state uname="{name}" crmd="0"/>' for name in self.phase.get("offline", []))
+                return 0, f"<xpath-query>{offline}{''.join(map(self.history, HOSTS))}</xpath-query>"
             case ("cibadmin", change, *_):
                 self.actions.append("ban" if change == "--modify" else "unban")
+                self.fenced += self.phase.get("fencedUnderBan", [])
             case ("corosync-cfgtool", "-n"):
                 state = "" if self.has("isolated", self.member) else " connected"
                 return 0, f"nodeid: 2 reachable\n   LINK: 0 udp enabled{state}\n   LINK: 1 udp enabled connected\n"
@@ -76,8 +79,8 @@ class World:
                 self.unclean.remove(name.removeprefix("hastack-unclean-"))
             case ("fence_redfish",):
                 return (2, "Status: OFF") if self.has("off", stdin) else (2, "Failed: bad arguments")
-            case ("stonith_admin", "--fence", host):
-                self.actions.append(f"fence {host}")
+            case ("stonith_admin", "--fence" | "--reboot" as action, host):
+                self.actions.append(f"{action[2:]} {host}")
                 if self.has("deadBmc", host):
                     return 1, ""
                 self.fenced.append(host)
@@ -111,7 +114,7 @@ def main() -> None:
         for _ in range(world.phase["seconds"] // 2):
             world.now += 2
             for world.member in MEMBERS:
-                if world.has("killed", world.member):
+                if world.has("killed", world.member) or world.has("offline", world.member):
                     monitors.pop(world.member, None)
                 else:
                     monitors.setdefault(world.member, program["Monitor"]({**config, "host": world.member})).step()
