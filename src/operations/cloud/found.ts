@@ -114,13 +114,16 @@ function imageFields(image: RawImage): Fields {
   };
 }
 
+/** In every other state, such as REBOOT, MIGRATING or VERIFY_RESIZE, somebody may be using the guest. */
+const NOT_RUNNING = new Set(['SHUTOFF', 'PAUSED', 'SUSPENDED', 'SHELVED', 'SHELVED_OFFLOADED', 'ERROR']);
+
 function instances({ raw, mark }: FoundInput, names: Names): readonly FoundObject[] {
   return raw.instances.flatMap((item) => {
     const project = names.project.get(item.tenant_id);
     if (project === undefined) return [];
     const notes = notesInMetadata(mark, item);
     const made = notes !== undefined;
-    const fields = { started: !made || hasStarted(item), enabled: item.status === 'ACTIVE' };
+    const fields = { started: !made || hasStarted(item), enabled: !NOT_RUNNING.has(item.status) };
     // One that was rescued from it has its metadata, and stands in for it.
     const key = `${project}/${keyOf(item.metadata?.[NAMED] ?? item.name)}`;
     return [{ kind: 'instance' as const, key, id: item.id, made, notes, fields }];

@@ -103,7 +103,9 @@ export const subnetMaker: Maker = {
       ...subnetBody(object.fields),
     };
     const { id } = (await send<{ readonly subnet: Made }>(making, 'network POST /subnets', { subnet })).subnet;
-    if (object.fields['gateway'] !== null) await joinRouters(making, { network: subnet.network_id, subnet: id });
+    // On a provider network the gateway address belongs to a physical router.
+    if (object.fields['gateway'] !== null && outerKey(network) !== '')
+      await joinRouters(making, { network: subnet.network_id, subnet: id, project: subnet.project_id });
     return id;
   },
   update: async (making, { found, fields }) => {
@@ -118,9 +120,12 @@ export const subnetMaker: Maker = {
 };
 
 /** A router that connects the network already has an address on its earlier subnets only. */
-async function joinRouters(making: Making, made: { readonly network: string; readonly subnet: string }): Promise<void> {
+async function joinRouters(
+  making: Making,
+  made: { readonly network: string; readonly subnet: string; readonly project: string },
+): Promise<void> {
   const ports = await portsOf(making, `network_id=${made.network}`);
-  const sides = ports.filter(isRouterInterface);
+  const sides = ports.filter((port) => isRouterInterface(port) && port.project_id === made.project);
   for (const router of new Set(sides.map(({ device_id: device }) => device)))
     // oxlint-disable-next-line no-await-in-loop
     await send(making, `network PUT /routers/${router}/add_router_interface`, { subnet_id: made.subnet });

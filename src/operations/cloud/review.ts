@@ -23,7 +23,7 @@ interface Review extends Pick<Making, 'session' | 'mark' | 'clock' | 'signal'> {
 
 export async function reviewedPlan(review: Review): Promise<CloudPlan> {
   const { wanted, given, graceDays, clock } = review;
-  const found = withoutForeignMarks(review);
+  const found = withOwnRoleKept(withoutForeignMarks(review), review);
   const marked = new Set(found.filter(({ made }) => made).map(objectName));
   const adopted = wanted.filter((object) => !marked.has(objectName(object)));
   const planned = withPossibleRenames(planObjects(wanted, found), given, adopted);
@@ -40,6 +40,14 @@ export async function reviewedPlan(review: Review): Promise<CloudPlan> {
   const plan = withObstacles({ changes: await Promise.all(described), retained }, obstacles);
   // A member that stays keeps its domain.
   return withObstacles(withMembersKept(plan, found), obstacles);
+}
+
+/** The role that hastack is logged in with predates the spec, and revoking it would lock the administrator out. */
+function withOwnRoleKept(found: readonly FoundObject[], { session }: Review): readonly FoundObject[] {
+  const keyFor = (kind: string, id: string): string =>
+    found.find((each) => each.kind === kind && each.id === id)?.key ?? '';
+  const own = `${keyFor('project', session.projectId)}/user/${keyFor('user', session.userId)}/admin`;
+  return found.map((object) => (object.kind === 'role' && object.key === own ? { ...object, made: false } : object));
 }
 
 /** Any member can copy a description or a tag. A mark counts only in projects that this spec manages or managed. */
