@@ -9,9 +9,9 @@ import type { Capability } from '../model/capability.ts';
 import type { Cluster } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import type { HostWork } from '../model/operator-act.ts';
-import { cpuLimit } from '../operations/maintenance/cpu-targets.ts';
+import { compatibleMoves } from '../operations/maintenance/cpu-targets.ts';
 import { obstacleOf } from '../operations/maintenance/instance-states.ts';
-import { lookAtCloud, movesFrom } from '../operations/maintenance/moves.ts';
+import { lookAtCloud } from '../operations/maintenance/moves.ts';
 import type { CloudDesk } from '../operations/maintenance/moves.ts';
 import { openDesk } from '../phases/cloud-desk.ts';
 import { withRun } from '../phases/run.ts';
@@ -130,14 +130,13 @@ export async function planMaintenance(
   const look =
     desk === undefined ? { machines: [], instances: [], freeMiB: new Map<string, number>() } : await lookAtCloud(desk);
   return hosts.map((host) => {
-    const limit = cpuLimit(cluster, host, look.machines);
-    const { moving, refusal } = movesFrom(host, look, limit?.excluded);
+    const { moving, refusal, cpuWarning } = compatibleMoves(cluster, host, look);
     return {
       host,
       instances: moving.map(({ name }) => name),
       refusal,
       obstacles: moving.flatMap((each) => obstacleOf(each) ?? []),
-      cpuWarning: limit?.warning ?? null,
+      cpuWarning,
       lost: lostWithout(cluster, host),
     };
   });

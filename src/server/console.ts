@@ -62,7 +62,7 @@ export async function openConsole(options: ConsoleOptions): Promise<Console> {
   const records = new Records(input.stateRoot);
   const live = await lookAt({ input: within, twins, log, failed: (error) => on.failed(error) });
   const uses = new HostUses(within);
-  const drains = cloud === undefined ? undefined : new Drains(cloud, input.clock);
+  const drains = cloud === undefined ? undefined : new Drains(cloud, input.clock, input.cluster);
   const background = new Background(on);
   const work = { input: within, background };
   const maintenance = new Maintenance({ ...work, cloud });

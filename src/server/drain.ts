@@ -2,11 +2,13 @@
 // when it is asked for again.
 import type { DrainPlan, HostLook } from '../console/contract/hosts.ts';
 import type { Clock } from '../model/clock.ts';
+import type { Cluster } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import { enableComputeHost } from '../openstack/compute-hosts.ts';
 import type { CloudInstance } from '../openstack/instances.ts';
+import { compatibleMoves } from '../operations/maintenance/cpu-targets.ts';
 import { moveAway } from '../operations/maintenance/migrate.ts';
-import { lookAtCloud, machineOf, movesFrom, OUT_OF_USE } from '../operations/maintenance/moves.ts';
+import { lookAtCloud, machineOf, OUT_OF_USE } from '../operations/maintenance/moves.ts';
 import type { CloudDesk, CloudLook } from '../operations/maintenance/moves.ts';
 import type { Cloud } from './cloud.ts';
 
@@ -14,9 +16,11 @@ type Progress = NonNullable<HostLook['drain']>;
 
 export class Drains {
   readonly #desk: CloudDesk;
+  readonly #cluster: Cluster;
   readonly #running = new Map<string, Progress>();
 
-  constructor(cloud: Cloud, clock: Clock) {
+  constructor(cloud: Pick<Cloud, 'loggedIn' | 'signal'>, clock: Clock, cluster: Cluster) {
+    this.#cluster = cluster;
     this.#desk = { loggedIn: async (act) => cloud.loggedIn(act), clock, signal: cloud.signal };
   }
 
@@ -25,7 +29,7 @@ export class Drains {
   }
 
   async plan(host: string): Promise<DrainPlan> {
-    return planOf(host, await lookAtCloud(this.#desk));
+    return planOf(this.#cluster, host, await lookAtCloud(this.#desk));
   }
 
   /** Resolves when it has begun. */
@@ -33,8 +37,11 @@ export class Drains {
     if (this.#running.get(host)?.ended === false) throw refused(`${host} is being drained already`);
     const look = await lookAtCloud(this.#desk);
     const machine = machineOf(look, host);
-    const { moving, refusal } = movesFrom(host, look);
-    if (refusal !== null) throw refused(`the other servers cannot take the instances of ${host}`);
+    const { moving, refusal, cpuWarning } = compatibleMoves(this.#cluster, host, look);
+    if (refusal !== null)
+      throw refused(
+        `the other servers cannot take the instances of ${host}${cpuWarning === null ? '' : `. ${cpuWarning}`}`,
+      );
     await this.#desk.loggedIn(async (session) => enableComputeHost(session, machine, OUT_OF_USE));
     this.#running.set(host, { left: moving.length, failed: [], ended: false });
     void this.#move(host, moving);
@@ -72,9 +79,9 @@ export class Drains {
   }
 }
 
-function planOf(host: string, look: CloudLook): DrainPlan {
+function planOf(cluster: Cluster, host: string, look: CloudLook): DrainPlan {
   machineOf(look, host);
-  const { moving, staying, ...room } = movesFrom(host, look);
+  const { moving, staying, ...room } = compatibleMoves(cluster, host, look);
   return { host, move: moving.map(({ name }) => name), stay: staying.map(({ name }) => name), ...room };
 }
 

@@ -1,5 +1,6 @@
 // What hosts say of their use, and a server that is emptied, from an API that is made up.
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { cloudCluster } from '../../test/support/sample-cluster.ts';
 import { systemClock } from '../lib/system-clock.ts';
 import { emptyHost, useHost } from '../operations/maintenance/empty-host.ts';
 import { Cloud } from './cloud.ts';
@@ -47,7 +48,7 @@ describe('draining', () => {
     api = await fakeCloud(10, ['cmp1', 'cmp2']);
     const login = { url: api.url, user: 'admin', password: 'secret', project: { name: 'admin' } };
     cloud = new Cloud({ login, trust: {}, owner: 'campus', clock: systemClock });
-    drains = new Drains(cloud, clock);
+    drains = new Drains(cloud, clock, cloudCluster());
   });
   afterEach(async () => {
     await cloud.close();

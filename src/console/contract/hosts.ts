@@ -60,7 +60,10 @@ export const DrainPlan = z.object({
   refusal: z
     .enum(['alone', 'no-room'])
     .nullable()
-    .describe('alone: no other server takes instances. no-room: the others have too little free memory.'),
+    .describe(
+      'alone: no other server takes instances. no-room: those with a compatible CPU have too little free memory.',
+    ),
+  cpuWarning: z.string().nullable().describe('Hosts whose CPU cannot take its instances, and the remedy'),
 });
 export type DrainPlan = z.infer<typeof DrainPlan>;
 

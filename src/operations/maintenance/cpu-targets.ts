@@ -5,14 +5,26 @@ import { canMigrate, commonModelAdvice } from '../../model/cpu-models.ts';
 import { usesHostCpu } from '../../model/guest-cpu.ts';
 import { computeOption } from '../../model/host-option.ts';
 import type { ComputeHost } from '../../openstack/compute-hosts.ts';
+import { movesFrom } from './moves.ts';
+import type { CloudLook, Moves } from './moves.ts';
 
-export interface CpuLimit {
+interface CpuLimit {
   /** Hosts that Nova will reject as destinations. */
   readonly excluded: readonly string[];
   readonly warning: string;
 }
 
-export function cpuLimit(cluster: Cluster, host: string, machines: readonly ComputeHost[]): CpuLimit | undefined {
+/** What a drain would move, counting only the capacity of hosts with a compatible CPU. */
+export function compatibleMoves(
+  cluster: Cluster,
+  host: string,
+  look: CloudLook,
+): Moves & { readonly cpuWarning: string | null } {
+  const limit = cpuLimit(cluster, host, look.machines);
+  return { ...movesFrom(host, look, limit?.excluded), cpuWarning: limit?.warning ?? null };
+}
+
+function cpuLimit(cluster: Cluster, host: string, machines: readonly ComputeHost[]): CpuLimit | undefined {
   const source = machines.find(({ name }) => name === host)?.cpu;
   if (source === undefined || !usesHostCpu(cluster, host)) return undefined;
   const compares = (name: string): boolean =>

@@ -4,6 +4,7 @@ import { cloudCluster } from '../../../test/support/sample-cluster.ts';
 import { planMaintenance } from '../../flows/maintenance.ts';
 import { fakeClock } from '../../lib/fake-clock.ts';
 import type { ApiCall, Session } from '../../openstack/session.ts';
+import { Drains } from '../../server/drain.ts';
 import { emptyHost } from './empty-host.ts';
 import type { CloudDesk } from './moves.ts';
 
@@ -66,7 +67,12 @@ function nova(guests: readonly Guest[], targets: readonly Target[] = [{}]) {
     await clock.advance(120 * MINUTE);
     return ended;
   };
-  return { acts, drain, plan: async (cluster = cloudCluster()) => (await planMaintenance(cluster, ['cmp1'], desk))[0] };
+  return {
+    acts,
+    desk,
+    drain,
+    plan: async (cluster = cloudCluster()) => (await planMaintenance(cluster, ['cmp1'], desk))[0],
+  };
 }
 
 function serverOf({ id, status = 'ACTIVE', task, host = 'cmp1', ram = 1024 }: Guest): object {
@@ -148,4 +154,12 @@ it('an older CPU is no destination until the spec names a common model', async (
   const { services } = cloudCluster();
   const common = cloudCluster({ services: { ...services, nova: { ...services['nova'], cpuModel: 'Nehalem-IBRS' } } });
   expect(await plan(common)).toMatchObject({ refusal: null, cpuWarning: null });
+});
+
+it('the console refuses a drain to an older CPU too', async () => {
+  const { acts, desk } = nova([{ id: 'db' }], [{ features: ['sse4.2', 'popcnt'] }]);
+  const drains = new Drains({ ...desk, signal: new AbortController().signal }, desk.clock, cloudCluster());
+  expect(await drains.plan('cmp1')).toMatchObject({ refusal: 'no-room', roomMiB: 0 });
+  await expect(drains.begin('cmp1')).rejects.toThrow('cpuModel: Nehalem-IBRS');
+  expect(acts).toEqual([]);
 });
