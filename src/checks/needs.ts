@@ -3,7 +3,7 @@
 // in components/shared/memory-budget.ts.
 import { serviceHosts } from '../model/cluster.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
-import { bufferPoolMiB } from '../model/host-memory.ts';
+import { bufferPoolMiB, memcachedMiB } from '../model/host-memory.ts';
 
 /** MiB. Debian itself with ssh, chrony and the journal. */
 const SYSTEM = { memory: 400, disk: 1200 } as const;
@@ -32,7 +32,7 @@ export function spaceNeeds(cluster: Cluster, host: Host): { readonly memoryMiB: 
     memoryMiB: Math.ceil(
       sum('memory') +
         (has('galera') ? bufferPoolMiB(cluster, host.name) : 0) +
-        (has('memcached') ? options('memcached', 'memory', 512) : 0),
+        (has('memcached') ? memcachedMiB(cluster) : 0),
     ),
     diskMiB: Math.ceil(sum('disk') + (has('galera') ? options('galera', 'gcache', 1024) : 0)),
   };

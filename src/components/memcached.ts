@@ -7,6 +7,7 @@ import { atLeast } from '../model/failure.ts';
 import type { MemberGroup } from '../model/member-group.ts';
 import type { Resource } from '../model/resource.ts';
 import { seconds } from '../model/seconds.ts';
+import { memcachedMiB } from '../model/host-memory.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
 import { CACHE_TIMEOUT } from './oslo/sections.ts';
@@ -72,7 +73,7 @@ function versionScript(address: string): string {
 }
 
 function memcachedResources(ctx: HostContext): readonly Resource[] {
-  const megabytes = Number(ctx.options('memcached')['memory'] ?? 512);
+  const megabytes = memcachedMiB(ctx.cluster);
   return [
     file({
       path: '/etc/memcached.conf',

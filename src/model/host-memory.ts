@@ -66,3 +66,7 @@ export const LIMIT_REASONS = {
 export function bufferPoolMiB(cluster: Cluster, host: string): number {
   return optionMiB(hostOption(cluster, host, ['my.cnf', 'mariadbd', 'innodb_buffer_pool_size'])) ?? 1024;
 }
+
+export function memcachedMiB(cluster: Cluster): number {
+  return Number(cluster.services['memcached']?.['memory'] ?? 512);
+}

@@ -3,7 +3,7 @@
 // Source for Ceph: https://docs.ceph.com/en/reef/start/hardware-recommendations/#ram
 import { serviceHosts } from '../../model/cluster.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
-import { bufferPoolMiB } from '../../model/host-memory.ts';
+import { bufferPoolMiB, memcachedMiB } from '../../model/host-memory.ts';
 import type { MemoryBudget } from '../../model/host-memory.ts';
 import { computeOption, hostOption, optionMiB } from '../../model/host-option.ts';
 import { monitorHosts } from '../ceph/layout.ts';
@@ -57,7 +57,7 @@ export function memoryBudget(cluster: Cluster, { name, roles }: Host): MemoryBud
 }
 
 function serviceMiB(cluster: Cluster, host: string, service: string): number {
-  if (service === 'memcached') return Number(cluster.services[service]?.['memory'] ?? 512);
+  if (service === 'memcached') return memcachedMiB(cluster);
   const { fixed = 0, perWorker = 0 } = SERVICES[service] ?? {};
   const cache = service === 'galera' || service === 'mariadb' ? bufferPoolMiB(cluster, host) : 0;
   return fixed + perWorker * workersOf(cluster, service) + cache;
