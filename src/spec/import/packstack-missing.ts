@@ -29,7 +29,7 @@ export const MISSING: readonly Missing[] = [
   { key: 'NEUTRON_ML2_TENANT_NETWORK_TYPES', when: /^(?:vlan|flat)/i, says: 'networks that users make are tunnels here; below cloud a network can be given a VLAN' },
   { key: 'NAGIOS_INSTALL', when: ON, says: 'Nagios: monitoring below services sends mails' },
   { key: 'VMWARE_BACKEND', when: ON, says: 'instances on VMware: they run on KVM here' },
-  { key: 'KEYSTONE_IDENTITY_BACKEND', when: /^ldap$/i, says: 'users from LDAP: write the options below config: { keystone.conf: ... }' },
+  { key: 'KEYSTONE_IDENTITY_BACKEND', when: /^ldap$/i, says: 'users from LDAP: not supported. An LDAP driver in keystone.conf would hide the administrator and the service accounts' },
   { key: 'GLANCE_BACKEND', when: /^swift$/i, says: 'images in Swift: they are kept in Ceph here' },
   { key: 'CINDER_BACKEND', when: /gluster|netapp|solidfire|vmdk/i, says: 'volumes on this storage: they are kept in Ceph here' },
   { key: 'NEUTRON_ML2_MECHANISM_DRIVERS', when: /sriov|linuxbridge|arista|mlnx|hyperv/i, says: 'networks by this driver: Open vSwitch with OVN does it here' },
