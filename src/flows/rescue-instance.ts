@@ -4,6 +4,7 @@ import { HastackError } from '../model/error.ts';
 import { poolName } from '../model/ceph.ts';
 import { steadyHttpClient } from '../net/steady-http.ts';
 import { openSession } from '../openstack/session.ts';
+import { revokeAbandonedRoles } from '../operations/cloud/visits.ts';
 import { cephDisks } from '../operations/rescue/ceph-disks.ts';
 import type { OnMonitor } from '../operations/rescue/ceph-disks.ts';
 import { findInstance } from '../operations/rescue/found.ts';
@@ -24,7 +25,6 @@ export async function rescueInstanceFlow(input: RunInput, wanted: string, flavor
     const client = steadyHttpClient({ clock, trust: trustOf(run) });
     try {
       const admin = await openSession(client, login, signal);
-      const lost = await findInstance(admin, wanted, signal);
       const place = {
         admin,
         sessionIn: async (id: string) => openSession(client, { ...login, project: { id } }, signal),
@@ -32,11 +32,13 @@ export async function rescueInstanceFlow(input: RunInput, wanted: string, flavor
           ? cephDisks(async (text, seconds) => onMonitor(run, text, seconds), pools)
           : undefined,
         flavor,
+        stateRoot: run.input.stateRoot,
         clock,
         signal,
         tell: (message: string) => emit({ event: 'note', message }),
       };
-      return await rescueInstance(place, lost);
+      await revokeAbandonedRoles(place);
+      return await rescueInstance(place, await findInstance(admin, wanted, signal));
     } catch (error) {
       if (error instanceof HastackError || signal?.aborted === true) throw error;
       throw notRescued(error);
@@ -73,7 +75,7 @@ function notRescued(error: unknown): HastackError {
   return new HastackError({
     code: 'apply-failed',
     message: errorText(error),
-    hint: 'mend what it says, then run the same command again: copies that were made are kept',
+    hint: 'fix the cause, then run the same command again: copies that were made are kept',
     cause: error,
   });
 }

@@ -4,7 +4,7 @@ import { systemClock } from '../lib/system-clock.ts';
 import { httpClient } from '../net/http.ts';
 import type { FakeCloud } from '../operations/testing/fake-cloud.ts';
 import { objectCloud, PAGE } from '../operations/testing/fake-objects.ts';
-import { insert, table } from '../operations/testing/fake-state.ts';
+import { insert } from '../operations/testing/fake-state.ts';
 import { settingsFor } from '../operations/testing/verify-bench.ts';
 import { emptyProject } from '../operations/verify/sweep.ts';
 import { OWNED_KINDS } from './owned-kinds.ts';
@@ -13,7 +13,6 @@ import { removeOwned, removeSetting, whyNotOwned } from './owned.ts';
 import { listAll } from './pages.ts';
 import { openSession } from './session.ts';
 import type { Session } from './session.ts';
-import { withVisits } from './visits.ts';
 
 const mark = { tag: 'hastack:a', description: 'Made by hastack for a' };
 const client = httpClient({ clock: systemClock, connection: 'fresh' });
@@ -77,16 +76,6 @@ it('does not let the name of a setting address its parent', async () => {
     'one object',
   );
   expect(cloud.changes).toEqual([]);
-});
-
-it('gives a borrowed role back after the token has expired', async () => {
-  const { id } = insert(cloud.state, 'projects', { name: 'physics' });
-  await withVisits({ admin, sessionIn: async () => admin }, async (enter) => {
-    await enter(id);
-    expect(table(cloud.state, 'assignments').size).toBe(1);
-    cloud.state.tokens.clear();
-  });
-  expect(table(cloud.state, 'assignments').size).toBe(0);
 });
 
 it('logs in again only once for a service that refuses every token', async () => {

@@ -357,3 +357,38 @@ it('imports new qcow2 images into Ceph, also after an interrupted run, and keeps
   ]);
   expect(await apply(text, { imagesInCeph: true })).toBe(0);
 });
+
+it('creates no image whose conversion is refused', async () => {
+  const guardConversion = vi.fn<() => Promise<string>>().mockRejectedValue(new Error('no space'));
+  await expect(apply('images: { new: { file: tiny.img } }', { imagesInCeph: true, guardConversion })).rejects.toThrow(
+    'no space',
+  );
+  expect(names('images')).toEqual([]);
+});
+
+it('never revokes the role that it is logged in with', async () => {
+  await apply('users: { anna: {} }\nprojects: { admin: { users: { admin: admin, anna: admin } } }');
+  expect(await plan('users: { anna: {} }')).toEqual([expect.stringMatching(/^delete role .*anna/)]);
+});
+
+it('does not delete a retired instance that its user is running again', async () => {
+  const spec = (instances: string): string => `graceDays: 7
+images: { tiny: { file: tiny.img } }
+flavors: { small: { vcpus: 1, ram: 512M, disk: 1 } }
+projects: { p: { networks: { lan: { cidr: 10.2.0.0/24 } }, instances: { ${instances} } } }`;
+  await apply(spec('vm: { image: tiny, flavor: small, networks: [lan] }'));
+  const metadata = { hastack_name: 'vm', hastack_retired: '2027-01-01T00:00:00Z' };
+  Object.assign(row('servers', 'vm'), { metadata, status: 'VERIFY_RESIZE' });
+  expect(await plan(spec(''))).toEqual(['disable instance p/vm']);
+  Object.assign(row('servers', 'vm'), { status: 'SHUTOFF' });
+  expect(await plan(spec(''))).toEqual(['delete instance p/vm']);
+});
+
+it("does not give the gateway address of a new provider subnet to a tenant's router", async () => {
+  await apply('networks: { lab: { physical: edge, shared: true } }');
+  const { id } = insert(cloud.state, 'routers', { name: 'theirs', project_id: 'other' });
+  const place = { network_id: row('networks', 'lab').id, fixed_ips: [], device_owner: 'network:router_interface' };
+  insert(cloud.state, 'ports', { name: 'theirs', project_id: 'other', device_id: id, ...place });
+  await apply('networks: { lab: { physical: edge, shared: true, cidr: 10.1.0.0/24 } }');
+  expect([names('subnets'), names('ports')]).toEqual([['lab'], ['theirs']]);
+});

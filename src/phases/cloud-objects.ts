@@ -13,11 +13,11 @@ import type { HttpClient, HttpTrust } from '../net/http.ts';
 import { isStatus } from '../openstack/api-error.ts';
 import { openSession } from '../openstack/session.ts';
 import type { CredentialLogin, Login, Session } from '../openstack/session.ts';
-import { withVisits } from '../openstack/visits.ts';
 import { applyObjects, combined } from '../operations/cloud/apply.ts';
 import type { Failure } from '../operations/cloud/apply.ts';
 import { withGiven } from '../operations/cloud/given.ts';
 import type { CloudPlan } from '../operations/cloud/grace.ts';
+import type { ConversionGuard } from '../operations/cloud/maker.ts';
 import { markOf } from '../operations/cloud/mark.ts';
 import { refuseNamesakes } from '../operations/cloud/namesakes.ts';
 import { planObjects } from '../operations/cloud/plan.ts';
@@ -25,10 +25,13 @@ import { readCloud, readWholeCloud } from '../operations/cloud/read.ts';
 import type { CloudFound } from '../operations/cloud/read.ts';
 import { reviewedPlan } from '../operations/cloud/review.ts';
 import { removeProject } from '../operations/cloud/remove-project.ts';
+import { revokeAbandonedRoles, withVisits } from '../operations/cloud/visits.ts';
 import { errorText } from '../operations/verify/error-text.ts';
 import { administrator, trustOf } from './administrator.ts';
 import { clusterContext } from './context.ts';
+import { conversionGuard } from './conversion-space.ts';
 import type { Run } from './run.ts';
+import { borrowedRoles } from '../store/borrowed-roles.ts';
 import { givenRights, isRight, keepRights, rightsIn } from '../store/given-rights.ts';
 import { keepUserPasswords, userPasswordsFile } from '../store/user-passwords.ts';
 
@@ -47,6 +50,7 @@ export interface CloudWork extends CloudAccess {
   readonly graceDays?: number | undefined;
   /** Known only of a cluster that hastack deploys. */
   readonly imagesInCeph?: boolean;
+  readonly guardConversion?: ConversionGuard;
   /** For passwords of new users, and images on their way. */
   readonly stateRoot: string;
   readonly random: RandomBytes;
@@ -61,7 +65,14 @@ export function cloudWorkOf({ input, context }: Pick<Run, 'input' | 'context'>):
   const { cloud: wanted, graceDays, stateRoot, random, emit } = input;
   const access = cloudAccessOf({ input, context });
   if (wanted === undefined || access === undefined) return undefined;
-  return { ...access, wanted, graceDays, imagesInCeph: storeOf(input.cluster) === 'ceph', stateRoot, random, emit };
+  const glanceHosts = clusterContext(context)
+    .members('glance')
+    .map(({ name }) => name);
+  const images = {
+    imagesInCeph: storeOf(input.cluster) === 'ceph',
+    guardConversion: conversionGuard(input, glanceHosts),
+  };
+  return { ...access, ...images, wanted, graceDays, stateRoot, random, emit };
 }
 
 /** Undefined: it has no Keystone. */
@@ -110,6 +121,7 @@ export async function lookAtCloud(work: CloudWork, deployed: boolean): Promise<P
 
 /** Resolves with how many objects were made, changed or removed. */
 export async function applyCloud(work: CloudWork, mayRemove: MayRemove): Promise<number> {
+  await revokeLeftoverRoles(work);
   return withCloud(work, async (open) => {
     const removals = open.changes.filter(isRemoval);
     const possible = removals.filter(({ blocked }) => blocked === undefined);
@@ -136,6 +148,16 @@ export async function applyCloud(work: CloudWork, mayRemove: MayRemove): Promise
     if (error !== undefined) throw error;
     return changes.length;
   });
+}
+
+/** Before the cloud is read: if the spec now grants such a role, the plan then grants it for good. */
+async function revokeLeftoverRoles(work: CloudWork): Promise<void> {
+  const { stateRoot, emit } = work;
+  if (!borrowedRoles(stateRoot).some(({ abandoned }) => abandoned)) return;
+  const tell = (message: string): void => emit({ event: 'note', message });
+  await withSession(work, async (_client, admin) =>
+    answered(work, async () => revokeAbandonedRoles({ admin, stateRoot, tell })),
+  );
 }
 
 /** A right stays on record until it is revoked, also while its project or user is in a grace period. */
@@ -210,6 +232,7 @@ async function carryOut(work: CloudWork, { client, session, ids, changes }: Open
     signal,
     mark: markOf(owner),
     imagesInCeph: work.imagesInCeph ?? false,
+    guardConversion: work.guardConversion,
     scratch: join(stateRoot, 'images'),
     tell: (message: string) => emit({ event: 'note', message }),
     passwordOf: (key: string) => passwords[namesIn(key).join('/')] ?? '',
@@ -221,7 +244,7 @@ async function carryOut(work: CloudWork, { client, session, ids, changes }: Open
   const logIn = async (id: string) => openSession(client, { ...byPassword(), project: { id } }, signal);
   // Before the first deletion: its users would go, and the project would stay.
   if (changes.some((change) => change.action === 'delete' && change.found.kind === 'project')) byPassword();
-  return withVisits({ admin: session, sessionIn: logIn, signal }, async (sessionIn) =>
+  return withVisits({ admin: session, sessionIn: logIn, stateRoot, tell: making.tell, signal }, async (sessionIn) =>
     applyObjects({
       making: { ...making, sessionIn },
       changes,

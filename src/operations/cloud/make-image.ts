@@ -55,8 +55,18 @@ function patchesFor({ field, to }: FieldChange): readonly unknown[] {
   return [{ op: 'replace', path: `/${WORDS[field]}`, value: to }];
 }
 
-async function upload(making: Making, { key, fields, once = {} }: WantedObject, file: string): Promise<string> {
-  const imported = await needsImport(making, textIn(once['format']));
+async function upload(making: Making, object: WantedObject, file: string): Promise<string> {
+  const imported = await needsImport(making, textIn(object.once?.['format']));
+  const create = async (): Promise<string> => createImage(making, object, { file, imported });
+  if (!imported || making.guardConversion === undefined) return create();
+  return making.guardConversion({ name: ownName(object.key), file, at: object.at }, create);
+}
+
+async function createImage(
+  making: Making,
+  { key, fields, once = {} }: WantedObject,
+  { file, imported }: { readonly file: string; readonly imported: boolean },
+): Promise<string> {
   const { id } = await send<{ readonly id: string }>(making, 'image POST /images', {
     ...propertiesIn(fields['properties']),
     name: ownName(key),

@@ -11,6 +11,12 @@ import { descriptionWith, notesFor } from './mark.ts';
 import type { Mark } from './mark.ts';
 import { COMPUTE_VERSION } from './raw.ts';
 
+/** Calls `convert` once the Glance hosts are known to have the disk space, and rejects if they lack it. */
+export type ConversionGuard = (
+  image: { readonly name: string; readonly file: string } & Pick<WantedObject, 'at'>,
+  convert: () => Promise<string>,
+) => Promise<string>;
+
 export interface Making {
   readonly session: Session;
   /** For what only can be made from within a project. */
@@ -24,6 +30,7 @@ export interface Making {
   readonly scratch: string;
   /** Glance stores images in Ceph, where only raw ones can be cloned. */
   readonly imagesInCeph: boolean;
+  readonly guardConversion?: ConversionGuard | undefined;
   /** What the operator has to do outside of the cloud. */
   readonly tell: (message: string) => void;
   readonly signal?: AbortSignal | undefined;

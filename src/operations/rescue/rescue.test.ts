@@ -1,5 +1,8 @@
 // What a broken instance held is copied and started anew, once however often it is asked for, on services that are made up.
-import { beforeEach, expect, it } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeEach, expect, it } from 'vitest';
 import { systemClock } from '../../lib/system-clock.ts';
 import { ApiError } from '../../openstack/api-error.ts';
 import type { ApiCall, Session } from '../../openstack/session.ts';
@@ -93,7 +96,9 @@ const place: RescuePlace = {
   ceph,
   clock: { ...systemClock, now: () => Date.UTC(2026, 0, 12) },
   tell: () => undefined,
+  stateRoot: mkdtempSync(join(tmpdir(), 'rescue-')),
 };
+afterAll(() => rmSync(place.stateRoot, { recursive: true }));
 
 it('copies the disk that Nova kept, and gives the role in the project back', async () => {
   const rescued = await rescueInstance(place, await findInstance(session, 'a'));

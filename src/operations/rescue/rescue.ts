@@ -6,7 +6,7 @@ import type { Clock } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
 import { listAll } from '../../openstack/pages.ts';
 import type { Session } from '../../openstack/session.ts';
-import { withVisits } from '../../openstack/visits.ts';
+import { withVisits } from '../cloud/visits.ts';
 import type { CephDisks } from './ceph-disks.ts';
 import { flavorFor } from './flavor.ts';
 import { COMPUTE } from './found.ts';
@@ -23,6 +23,7 @@ export interface RescuePlace {
   readonly ceph?: CephDisks | undefined;
   /** Name or id of the new instance's flavor; the old one's unless given. */
   readonly flavor?: string | undefined;
+  readonly stateRoot: string;
   readonly clock: Clock;
   readonly signal?: AbortSignal | undefined;
   /** What is done next. */
@@ -164,6 +165,6 @@ function notStarted({ id, name, fault }: Server): HastackError {
   return new HastackError({
     code: 'apply-failed',
     message: `${name} did not start: ${fault?.message ?? 'Nova does not say why'}`,
-    hint: `its copies are kept. Remove it (hastack openstack -- server delete ${id}), mend the reason, and run it again`,
+    hint: `its copies are kept. Remove it (hastack openstack -- server delete ${id}), fix the cause, and run it again`,
   });
 }
