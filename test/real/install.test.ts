@@ -1,6 +1,7 @@
 // The package: what `npm pack` puts into it, and that the program runs when it was installed from the packed file and
 // from a git URL. Done on a copy of this working tree, in whose examples/ somebody has rehearsed and deployed.
 // Needs npm; packages come from its cache when they are there.
+// HASTACK_REHEARSE=1 also runs a rehearsal on twins with each installation.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -106,4 +107,8 @@ function runsFrom(name: string, source: string): void {
     encoding: 'utf8',
   });
   expect(`${rehearsal.stdout}${rehearsal.stderr}`).toContain('apt-get install -y --no-install-recommends');
+  if (process.env['HASTACK_REHEARSE'] !== '1') return;
+  cpSync(spec, join(elsewhere, 'cluster.yaml'));
+  const { status, stdout, stderr } = hastack('rehearse', '--drills', 'vip-holder-off');
+  expect(status, `${stdout}${stderr}`).toBe(0);
 }
