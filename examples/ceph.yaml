@@ -11,18 +11,18 @@ networks:
   management: { cidr: 10.10.1.0/24, speed: 1G, interface: eno1 }
   # service to service, tunnels, storage
   data: { cidr: 10.10.10.0/24, speed: 10G, interface: bond0 }
-  # towards the world: instances get their floating addresses here
+  # external network with the floating IPs of instances
   external: { cidr: 203.0.113.0/24, zone: edge, interface: eno3, gateway: 203.0.113.1, floating: 203.0.113.100-203.0.113.199 }
 
-# Addresses that move to a living host when theirs fails.
+# Virtual IPs (VIPs), which fail over between hosts.
 vips:
-  # what users type; `name` goes into the certificate
+  # public API endpoint; `name` goes into the certificate
   public: { network: management, address: 10.10.1.10, name: cloud.example.org }
-  # what the services use among themselves
+  # internal API endpoint
   internal: { network: data, address: 10.10.10.10 }
 
-# The servers. `domains` says what they share and lose together: racks, power feeds, switches.
-# Power control and fencing need a board, with its own address on each host:
+# The servers. `domains` names their failure domains: racks, power feeds, switches.
+# Power control and fencing need a BMC, with its own address on each host:
 #   bmc: { kind: redfish, address: 10.10.9.11 }
 hosts:
   ctl1: { roles: [control, network], domains: { rack: r1, power: a }, addresses: { management: 10.10.1.11, data: 10.10.10.11 } }
@@ -34,7 +34,7 @@ hosts:
   cmp1: { roles: [compute], domains: { rack: r1, power: a }, addresses: { management: 10.10.1.31, data: 10.10.10.31 } }
   cmp2: { roles: [compute], domains: { rack: r2, power: b }, addresses: { management: 10.10.1.32, data: 10.10.10.32 } }
 
-# Promises: `hastack simulate` proves them, `hastack drill` measures them.
+# Availability targets: `hastack simulate` checks them, `hastack drill` measures them.
 availability:
   engine: keepalived
   tiers:

@@ -125,7 +125,7 @@ function unreadable(path: string, error: NodeJS.ErrnoException): HastackError {
 
 function unwritable(path: string, error: NodeJS.ErrnoException): HastackError {
   const message = `cannot write ${path}: ${reasonOf(error)}`;
-  return new HastackError({ code: 'refused', message, hint: 'give another place, or make room there', cause: error });
+  return new HastackError({ code: 'refused', message, hint: 'give another place, or free space there', cause: error });
 }
 
 function reasonOf(error: NodeJS.ErrnoException): string {

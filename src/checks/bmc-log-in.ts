@@ -22,7 +22,7 @@ export default hostCheck({
           path,
           host,
           message: `The user of the BMC of ${host} may log in, and not switch the power: ${why}.`,
-          remediation: 'Give the user the role of an operator on the board, or write another one into bmc.user.',
+          remediation: 'Give the user the role of an operator on the BMC, or write another one into bmc.user.',
         },
       ];
     }),

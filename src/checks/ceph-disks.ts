@@ -11,7 +11,7 @@ import type { CephDisks, CheckInput, HostHit, Outcome } from './check.ts';
 export default hostCheck({
   id: 'host.ceph-disks',
   severity: 'critical',
-  impact: 'The deployment stops on this host, and Ceph has less room than planned.',
+  impact: 'The deployment stops on this host, and Ceph has less capacity than planned.',
   source: 'https://docs.ceph.com/en/reef/cephadm/services/osd/#advanced-osd-service-specifications',
   check: (input) => {
     const unknown = unknownModel(input);

@@ -40,7 +40,7 @@ export default hostCheck({
           ? []
           : [
               {
-                missing: `the write policy of the RAID controller in ${host.name}, which only its own tool shows: it should be write-back, with a battery that is well`,
+                missing: `the write policy of the RAID controller in ${host.name}, which only its own tool shows: it should be write-back, with a healthy battery`,
               },
             ]),
       ];

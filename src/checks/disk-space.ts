@@ -14,7 +14,7 @@ export default hostCheck({
     onEachHost(input, 'disk', (host, disk): readonly Outcome[] => {
       const needed = input.needs.get(host.name)?.diskMiB ?? 0;
       const place = { path: ['hosts', host.name], host: host.name };
-      const remediation = `Make room on the file system of ${disk.path} (${disk.mountPoint}), or give it a larger one.`;
+      const remediation = `Free space on the file system of ${disk.path} (${disk.mountPoint}), or give it a larger one.`;
       if (disk.freeInodes !== undefined && disk.freeInodes < FEW_INODES) {
         const message = `${host.name} has ${disk.freeInodes} % of the inodes under ${disk.path} left.`;
         return [{ ...place, message, remediation }];

@@ -63,7 +63,7 @@ function refusal(cluster: Cluster, { user, state, pool = '' }: CephAnswer, hosts
       return {
         path: [...PATH, 'keyrings', clients[0] ?? ''],
         message: `The existing Ceph refuses the key of client.${user} (${from}).`,
-        remediation: `Where that Ceph runs, write the keyring anew: ceph auth get client.${user} -o ceph.client.${user}.keyring. If it has no such user: ${rights}`,
+        remediation: `Where that Ceph runs, export the keyring again: ceph auth get client.${user} -o ceph.client.${user}.keyring. If it has no such user: ${rights}`,
       };
     case 'missing':
       return {
@@ -81,7 +81,7 @@ function refusal(cluster: Cluster, { user, state, pool = '' }: CephAnswer, hosts
       return {
         path: PATH,
         message: `The existing Ceph let client.${user} wait${pool === '' ? '' : ` at the pool ${pool}`} for 8 s (${from}).`,
-        remediation: 'Is it well (ceph -s)? Are the ports 6800 to 7568 of all its hosts open to these?',
+        remediation: 'Is it healthy (ceph -s)? Are the ports 6800 to 7568 of all its hosts open to these?',
       };
   }
 }

@@ -1,7 +1,7 @@
 // What people type who come from other tools, and how hastack says it. Looked up only when hastack has no such word.
 
 const REMOVE =
-  'no command removes a cluster from servers: install Debian on them anew. `hastack lab down` removes the twins';
+  'no command removes a cluster from servers: reinstall Debian on them. `hastack lab down` removes the twins';
 const DEPLOY = '`hastack plan` shows what would be done, `hastack apply` does it; with --lab on twins';
 const PLAN = '`hastack plan` shows what `hastack apply` would change, and changes nothing';
 const YES = '--yes answers what would be asked';

@@ -91,7 +91,7 @@ async function maintain(call: Call<MaintenanceFlags>, ...words: readonly string[
 const ENDED: Readonly<Record<HostWork, (hosts: readonly string[]) => string>> = {
   leave: (hosts) =>
     `${listed(hosts)} may be switched off. When it is on again: hastack maintenance --end ${hosts.join(',')}`,
-  return: (hosts) => `${listed(hosts)}: in use again`,
+  return: (hosts) => `${listed(hosts)}: back in service`,
   reboot: (hosts) => (hosts.length === 0 ? 'no host waits for a reboot' : `rebooted: ${listed(hosts)}`),
   update: (hosts) => (hosts.length === 0 ? 'all hosts have all updates' : `updated and rebooted: ${listed(hosts)}`),
 };
@@ -120,7 +120,7 @@ function workOf(flags: MaintenanceFlags, hosts: readonly string[] | undefined): 
   }
   if (work !== undefined || hosts === undefined) return work;
   if (hosts.length === 1 && hosts[0] !== 'all') return 'leave';
-  throw usage('only one host at a time can be out of use', 'with --reboot or --update several are taken in turn');
+  throw usage('only one host at a time can be in maintenance', 'with --reboot or --update several are taken in turn');
 }
 
 function confirmed({ flags, world }: Call<MaintenanceFlags>, { question }: AskingOutput, work: HostWork) {
@@ -137,8 +137,8 @@ function confirmed({ flags, world }: Call<MaintenanceFlags>, { question }: Askin
 }
 
 const DOES: Readonly<Record<HostWork, string>> = {
-  leave: 'is taken out of use',
-  return: 'is given back',
+  leave: 'is drained for maintenance',
+  return: 'is returned to service',
   reboot: 'is rebooted',
   update: 'is updated and rebooted',
 };

@@ -28,7 +28,7 @@ export default component({
   secrets: [{ name: FSID_SECRET, kind: 'uuid' }],
   steps: [{ on: 'each', resources: clientFiles }],
   health: (ctx) =>
-    deploysCeph(ctx.cluster) ? [] : [{ name: 'existing Ceph opens its pools', script: opensScript(ctx) }],
+    deploysCeph(ctx.cluster) ? [] : [{ name: 'external Ceph pools are accessible', script: opensScript(ctx) }],
   // No process of its own.
   failure: ({ cluster }) => (deploysCeph(cluster) ? [] : [existingCephRule(cluster)]),
 });

@@ -24,7 +24,7 @@ export default component({
   ownKernel: true,
   ports: [{ port: ISCSI_PORT, protocol: 'tcp', use: 'storage', from: 'members' }],
   steps: [{ on: 'each', resources: targetDaemon }],
-  health: ({ cluster }) => [{ name: 'the volume group is there', script: groupIsThere(volumeGroup(cluster)) }],
+  health: ({ cluster }) => [{ name: 'LVM volume group exists', script: groupIsThere(volumeGroup(cluster)) }],
   // The volumes of a host are gone with it: simulate/rules says so as `volume-store`.
   failure: () => [],
 });

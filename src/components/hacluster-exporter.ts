@@ -23,9 +23,7 @@ export default component({
   units: [`${UNIT}.service`],
   metrics: [{ job: 'pacemaker', port: PORT, use: 'internal' }],
   steps: [{ on: 'each', resources }],
-  health: (ctx) => [
-    { name: 'measurements of Pacemaker can be read', answers: `http://${ctx.address('internal')}:${PORT}/` },
-  ],
+  health: (ctx) => [{ name: 'Pacemaker exporter answers', answers: `http://${ctx.address('internal')}:${PORT}/` }],
   failure: () => [],
 });
 

@@ -44,7 +44,7 @@ export default component({
   ],
   health: (ctx) => [
     {
-      name: 'measurements of MariaDB can be read',
+      name: 'MariaDB exporter answers',
       answers: `http://${ctx.address('internal')}:${PORT}/`,
     },
   ],

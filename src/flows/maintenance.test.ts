@@ -141,7 +141,7 @@ describe('hosts that are rebooted in turn', () => {
     const world = wellHosts(new Set(), new Set(['ctl3']));
     const { error } = await tend(world, { work: 'reboot', hosts: ['ctl1'] });
     expect([error?.message, error?.hint]).toEqual([
-      expect.stringMatching(/^ctl3 is out of use/),
+      expect.stringMatching(/^ctl3 is in maintenance/),
       expect.stringContaining('maintenance --end ctl3'),
     ]);
     expect(world.did).toEqual([]);

@@ -78,7 +78,7 @@ async function waitsThere(session: Session, signal?: AbortSignal): Promise<Waiti
     code: 'apply-failed',
     host: session.host,
     message: stderr.trim().split('\n').at(-1) ?? '',
-    hint: 'mend that there, then run the same command again',
+    hint: 'fix that on the host, then run the same command again',
   });
 }
 

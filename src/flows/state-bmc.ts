@@ -107,7 +107,7 @@ function notLetIn(error: unknown): Tried {
 function noBoards(): HastackError {
   return new HastackError({
     code: 'refused',
-    message: 'none of these hosts has a board in the spec',
+    message: 'none of these hosts has a BMC in the spec',
     hint: 'Write hosts.NAME.bmc: { kind: redfish, address: …, user: … }.',
   });
 }

@@ -28,7 +28,7 @@ export async function awaitHealthy(
     periodMs: PERIOD_MS,
     ...(signal === undefined ? {} : { signal }),
     what: 'all health checks to be green',
-    hint: '`hastack status` shows what is red; run the same command again when it is mended',
+    hint: '`hastack status` shows the failing checks; fix them, then run the same command again',
     probe: async () => {
       const results = await look(signal);
       const red = results.filter((each) => isWaitedFor(each) && matters(each.host));

@@ -198,6 +198,6 @@ function silent(host: string, forMs: number): HastackError {
     code: 'unreachable',
     host,
     message: `${host}: ${forMs === DOUBTED_MS ? 'it answers neither us nor another server' : `it has said nothing for ${forMs / 1000} s`}`,
-    hint: 'Is the host on and its network well?',
+    hint: 'Is the host on and its network up?',
   });
 }

@@ -57,7 +57,7 @@ async function copyTo(session: Session, { sealed, cluster, now, to }: Copy): Pro
     code: 'environment',
     host: session.host,
     message: result.stderr.trim().split('\n').at(-1) ?? `exit status ${result.code}`,
-    hint: 'Is there room in /var?',
+    hint: 'Is there free space in /var?',
   });
 }
 

@@ -54,11 +54,11 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
   let isSilenced = work === 'return';
   try {
     if (work !== 'return') {
-      await step('the others are well', async () => othersStay(held, connections, host));
-      await step('its instances leave', async () => emptied(held, connections, tending));
+      await step('check the other servers', async () => othersStay(held, connections, host));
+      await step('migrate instances', async () => emptied(held, connections, tending));
       isSilenced = true;
       await silence.begin(connections.sessions);
-      await step('the others do without it', async () => {
+      await step('drain services', async () => {
         await noteIt(held, connections, host);
         await leaveGroups(groupWork(held, connections), host);
       });
@@ -75,10 +75,10 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
       await step('reboot', async () => rebootNow(held, locked, { host, session: connections.sessions.get(host) }));
     const now = await reachedAgain(held, open, host);
     await tellManager(held, now, { host, that: 'hostReturns' });
-    await step('all is well', async () => {
+    await step('wait until healthy', async () => {
       await awaitHealthy(held, now.sessions, WELL_AFTER);
     });
-    await step('in use again', async () => {
+    await step('return to service', async () => {
       await rejoinGroups(groupWork(held, now), host);
       return useAgain(held, now.sessions, tending);
     });
@@ -146,8 +146,8 @@ async function othersStay(run: Run, connections: Connections, host: string): Pro
   throw new HastackError({
     code: 'refused',
     host: out,
-    message: `${out} is out of use, and may be switched off at any moment`,
-    hint: `give it back first: hastack maintenance --end ${out}`,
+    message: `${out} is in maintenance, and may be switched off at any moment`,
+    hint: `return it to service first: hastack maintenance --end ${out}`,
   });
 }
 
@@ -167,7 +167,7 @@ async function tellManager(
   const script = managerOf(run.context.deployed)?.manager[that](clusterContext(run.context), host);
   const session = sessions.get(host);
   if (script === undefined || session === undefined) return;
-  const name = that === 'hostLeaves' ? 'Pacemaker lets it go' : 'Pacemaker takes it back';
+  const name = that === 'hostLeaves' ? 'leave Pacemaker' : 'rejoin Pacemaker';
   const act = async (): Promise<void> => {
     const result = await session.run(script, run.engine.signal);
     if (result.code === 0) return;
@@ -209,7 +209,7 @@ async function update({ engine: { signal } }: Run, { sessions }: Connections, ho
     code: 'apply-failed',
     host,
     message: `${host}: its packages were not updated: ${said}`,
-    hint: 'mend that there, then run the same command again',
+    hint: 'fix that on the host, then run the same command again',
   });
 }
 

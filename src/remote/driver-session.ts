@@ -170,7 +170,7 @@ export class DriverSession implements Session {
       code: 'unreachable',
       host: this.host,
       message: `${this.host} ${what}`,
-      hint: 'See whether the host and the network are well, then run the same command again: it continues.',
+      hint: 'See whether the host and the network are healthy, then run the same command again: it continues.',
     });
   }
 }

@@ -147,7 +147,7 @@ function judge(host: string, { taking, feeding, ended }: Results, stop: AbortSig
     code: end.code === 255 ? 'unreachable' : 'environment',
     host,
     message: `${host}: ${lastLine(end.stderr) ?? `the program ended with status ${end.code ?? 'unknown'}`}`,
-    hint: 'Mend what is said there, then run the same command again.',
+    hint: 'Fix the reported error, then run the same command again.',
   });
 }
 
@@ -163,7 +163,7 @@ function silent(host: string, seconds: number): HastackError {
     code: 'unreachable',
     host,
     message: `${host}: nothing moved for ${seconds} s`,
-    hint: 'See whether the host and the network are well, then run the same command again.',
+    hint: 'See whether the host and the network are healthy, then run the same command again.',
   });
 }
 
@@ -172,7 +172,7 @@ function broken(host: string, cause: unknown): HastackError {
     code: 'environment',
     host,
     message: `the stream of ${host} broke: ${cause instanceof Error ? cause.message : String(cause)}`,
-    hint: 'Is there room on this machine? Then run the same command again.',
+    hint: 'Is there free space on this machine? Then run the same command again.',
     cause,
   });
 }

@@ -33,7 +33,7 @@ export async function reboot({ host, clock, signal, ask }: Rebooting): Promise<v
     deadlineMs: BOOT_DEADLINE_MS,
     periodMs: 1000,
     what: `${host} to come back from its reboot`,
-    hint: 'its board shows what it says: see `hastack host power`',
+    hint: 'check its console through the BMC; see `hastack host power`',
     host,
     ...(signal && { signal }),
     probe: async (stop) => {

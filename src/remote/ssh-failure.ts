@@ -56,8 +56,8 @@ const CHANGED_KEY: Pattern = {
   matches: /REMOTE HOST IDENTIFICATION HAS CHANGED|Host key for .* has changed/i,
   says: (target) => `the host key of ${target.address} has CHANGED; nothing was sent`,
   hint: (target) =>
-    'Either the host was installed anew, or somebody is in between. Compare the key on the console of the host ' +
-    '(ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub); only when it was installed anew, remove the old one: ' +
+    'Either the host was reinstalled, or somebody is in between. Compare the key on the console of the host ' +
+    '(ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub); only if it was reinstalled, remove the old one: ' +
     `ssh-keygen -R ${quote(target.port === 22 ? target.address : `[${target.address}]:${target.port}`)} -f ${quote(target.knownHosts)}`,
 };
 

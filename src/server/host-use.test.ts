@@ -90,7 +90,7 @@ it('shuts down what cannot move, when that is wanted, and starts it with its hos
   const desk = { loggedIn: cloud.loggedIn.bind(cloud), clock: systemClock };
   const stay = { stopInstances: false, tell: () => undefined };
   try {
-    await expect(emptyHost(desk, 'cmp1', stay)).rejects.toThrow('the others have no room for them');
+    await expect(emptyHost(desk, 'cmp1', stay)).rejects.toThrow('the other hosts lack the capacity');
     expect(api.disabled.size).toBe(0);
     expect(await emptyHost(desk, 'cmp1', { ...stay, stopInstances: true })).toBe('0 moved, 4 shut down');
     expect(new Set(api.instances.map(({ status }) => status))).toEqual(new Set(['SHUTOFF']));

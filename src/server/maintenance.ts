@@ -84,7 +84,7 @@ export class Maintenance {
     for (const host of hosts) requireHost(input, host, `maintenance ${host}`);
     if (hosts.length === 0) throw refused('no server is named', 'name at least one');
     if (work === 'leave' && hosts.length > 1)
-      throw refused('only one server at a time can be out of use', 'several can be rebooted or updated in turn');
+      throw refused('only one server at a time can be in maintenance', 'several can be rebooted or updated in turn');
   }
 
   async #run({ work, hosts, stopInstances, by }: Order): Promise<void> {

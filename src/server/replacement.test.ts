@@ -12,7 +12,7 @@ import { Replacing } from './replacement.ts';
 const change = { host: 'ctl3', resource: 'file:/etc/a', action: 'create', reason: 'missing' } as const;
 const wanted: Replacement = {
   host: 'ctl3',
-  doubt: 'no board tells whether the old ctl3 is on',
+  doubt: 'no BMC tells whether the old ctl3 is on',
   steps: [
     { host: 'ctl1', does: 'forget ctl3 in RabbitMQ', destroys: 'what only ctl3 had is lost', script: { text: '' } },
   ],
@@ -70,7 +70,7 @@ it('shows what would be done, and does it when somebody agrees who knows that th
       deploys: expect.arrayContaining([expect.stringMatching(/Galera|MariaDB/)]),
     },
   });
-  expect(() => replacing.answer({ ...yes, oldIsOff: false })).toThrow('no board tells whether the old ctl3 is on');
+  expect(() => replacing.answer({ ...yes, oldIsOff: false })).toThrow('no BMC tells whether the old ctl3 is on');
   expect(() => replacing.answer({ ...yes, host: 'ctl1' })).toThrow('nobody asks about ctl1');
   expect(() => replacing.begin('ctl1', '1a2b3c4d')).toThrow('ctl3 is being replaced already');
   expect(did).toEqual(['begins']);

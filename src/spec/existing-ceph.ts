@@ -114,7 +114,7 @@ function readConf(file: string, text: string | undefined): Read<Pick<CephAccess,
   const { document, problems } = parseCephConf(text, file);
   const [problem] = problems;
   if (problem !== undefined) {
-    return wrong(`${file}:${problem.line}:${problem.column}: ${problem.message}.`, `Mend the line. ${MINIMAL}`);
+    return wrong(`${file}:${problem.line}:${problem.column}: ${problem.message}.`, `Fix the line. ${MINIMAL}`);
   }
   const conf = treeOf(document);
   const { fsid, mon_host: monitors } = conf['global'] ?? {};

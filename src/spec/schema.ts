@@ -27,7 +27,7 @@ export const clusterSchema = z.strictObject({
   tuning: z
     .enum(PROFILES)
     .optional()
-    .describe('Values for the size and use of the cluster, below those that the spec gives itself.'),
+    .describe('Tuning profile for the size and workload of the cluster. Explicit settings override it.'),
   networks: z
     .record(z.string(), network)
     .describe('Networks by name.')
@@ -36,7 +36,7 @@ export const clusterSchema = z.strictObject({
   vips: z
     .record(z.string(), vip)
     .optional()
-    .describe('Virtual addresses by name: public and internal.')
+    .describe('Virtual IPs (VIPs) by name: public and internal.')
     .meta({
       title: 'virtual addresses by name',
       examples: ['{ public: { network: management, address: 10.10.1.10 } }'],
@@ -62,7 +62,7 @@ export const clusterSchema = z.strictObject({
   operators: z
     .array(z.union([address, cidr]))
     .optional()
-    .describe('Addresses and networks of operators (drills, monitoring): they may reach what only members may.')
+    .describe('Addresses and networks of operators (drills, monitoring): the firewall lets them reach internal ports.')
     .meta({ title: 'a list of addresses or networks', examples: ['[10.10.1.250]'] }),
   dns: z
     .array(address)

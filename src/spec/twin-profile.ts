@@ -225,7 +225,7 @@ function twinOf(cluster: Cluster, host: Host, bmc: Bmc | undefined): TwinHost {
     ...changed(
       `${at}.bmc`,
       { real: boardText(host.bmc), twin: boardText(bmc) },
-      'the lab gives every twin a Redfish board, so that power can be cut',
+      'the lab gives every twin a Redfish BMC, so that power can be cut',
     ),
     ...changed(`${at}.devices`, { real: host.devices, twin: undefined }, NO_DISKS),
   ];

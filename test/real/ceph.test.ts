@@ -57,7 +57,7 @@ describe('a storage host with the only copy of some data', () => {
         1,
         // Unknown: the manager that knew them ran on the lost host.
         expect.stringMatching(
-          new RegExp(`osd.${osd} of the lost ctl3 may have the only copy of some data: .*(stale|unknown)`),
+          new RegExp(`osd.${osd} of the lost ctl3 may have the only replica of some data: .*(stale|unknown)`),
         ),
       ]);
       expect(await osdOn('ctl3')).toBe(osd);

@@ -47,7 +47,7 @@ describe.skipIf(!hasAlertmanager)('alerts that fire', () => {
     expect(summaries()).toEqual(['OfMyOwn', expect.stringMatching(/^ctl2 sends/), 'ctl3 does not answer']);
     expect(watch.now()?.firing[0]).toMatchObject({
       severe: true,
-      users: 'Instances on it are down. The rest goes on, if the other hosts are well.',
+      users: 'Instances on it are down. Its services fail over if the other hosts are healthy.',
       remedy: expect.stringContaining('hastack host power on ctl3'),
     });
   });

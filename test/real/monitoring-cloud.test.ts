@@ -50,7 +50,7 @@ describe.skipIf(TWINS === undefined)('monitoring of a whole cloud', { timeout: (
 
   it('has something to draw in every panel of the dashboard for Grafana', async () => {
     const panels = await panelsOf(await hastack('export', '--json', SPEC), ask);
-    expect(panels.map(({ title }) => title)).toContain('Room that is taken in Ceph');
+    expect(panels.map(({ title }) => title)).toContain('Used Ceph capacity');
     expect(panels.filter(({ lines }) => lines === 0)).toEqual([]);
   });
 

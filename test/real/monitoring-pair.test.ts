@@ -30,6 +30,8 @@ afterAll(async () => {
 it('tells by mail whose copy is behind, and takes it back', { timeout: 25 * MINUTES }, async () => {
   await watched.silence(5);
   await watched.fire([MIRROR_FAULT]);
-  expect(watched.receivers.mails().map(({ text }) => text)).toContainEqual(expect.stringContaining('disk of srv2'));
+  expect(watched.receivers.mails().map(({ text }) => text)).toContainEqual(
+    expect.stringContaining('DRBD replica on srv2'),
+  );
   await watched.silence(8);
 });

@@ -82,7 +82,7 @@ describe('an address', () => {
     await until('another host takes it too', 30, async () => (await holders(address)).length === 2);
     const { code, report } = await cluster.recover();
     expect(report.steps.map(({ host, does }) => `${host} ${does}`)).toEqual([
-      `${holder} start Keepalived anew, which is frozen`,
+      `${holder} restart Keepalived, which is frozen`,
     ]);
     expect([code, await holders(address)]).toEqual([0, [expect.not.stringMatching(holder)]]);
   });

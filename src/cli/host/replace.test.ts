@@ -12,7 +12,7 @@ const plan = {
   notApplicable: [],
 };
 const step = { host: 'ctl1', does: 'forget ctl3', destroys: 'it is forgotten', script: { text: '' } };
-const doubt = 'no board tells whether the old ctl3 is on';
+const doubt = 'no BMC tells whether the old ctl3 is on';
 
 interface Situation {
   readonly flags?: { readonly yes?: boolean; readonly lab?: boolean; readonly oldIsOff?: boolean };

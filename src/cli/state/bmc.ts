@@ -58,7 +58,7 @@ function rightText({ granted, why }: PowerRight): string {
 }
 
 async function boardPassword({ world }: Call<NoFlags>): Promise<string> {
-  const given = await askPassword(world, 'Password of the boards');
+  const given = await askPassword(world, 'BMC password');
   if (given !== undefined && given !== '') return given;
   throw new HastackError({
     code: 'usage',
@@ -73,11 +73,11 @@ async function askTrust({ flags, world }: Call<NoFlags>, boards: readonly Unknow
   if (flags.yes) return;
   if (world.interactive) {
     const { confirm } = await import('@clack/prompts');
-    if ((await confirm({ message: 'Are these the boards?', initialValue: false })) === true) return;
+    if ((await confirm({ message: 'Are these your BMCs?', initialValue: false })) === true) return;
   }
   throw new HastackError({
     code: 'refused',
-    message: 'the certificates of the boards were not confirmed; nothing was kept',
-    hint: 'Compare them with what the boards show on their own pages, then say yes, or add --yes.',
+    message: 'the BMC certificates were not confirmed; nothing was kept',
+    hint: 'Compare them with those in the web interfaces of the BMCs, then say yes, or add --yes.',
   });
 }

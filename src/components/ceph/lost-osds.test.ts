@@ -107,7 +107,7 @@ describe('OSDs of a storage host whose disks are gone', () => {
   ])('stay when a placement group may miss them: $name', (ceph) => {
     expect(told(ceph)).toMatch(/^wait/);
     expect(told(ceph, '', 40)).toMatch(
-      /^refuse: osd\.5, osd\.4 of the lost sto3 may have the only copy of some data: /,
+      /^refuse: osd\.5, osd\.4 of the lost sto3 may have the only replica of some data: /,
     );
   });
 
@@ -120,7 +120,7 @@ describe('OSDs of a storage host whose disks are gone', () => {
   it('come with a warning when the other copies are doubtful', () => {
     expect(decided({ groups: { 'active+undersized+degraded+inconsistent': 1 } })).toMatchObject({
       kind: 'steps',
-      warnings: [expect.stringMatching(/copies that differ \(1 placement group active/)],
+      warnings: [expect.stringMatching(/inconsistent replicas \(1 placement group active/)],
     });
   });
 

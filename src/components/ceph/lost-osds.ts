@@ -107,7 +107,7 @@ function decideGone({ lost, gone, moved, source, waited }: Gone): RecoveryVerdic
   const names = namesOf(gone);
   const because = needOf(source.view);
   if (because !== undefined) {
-    const reason = `${names} of the lost ${lost} may have the only copy of some data: ${because}`;
+    const reason = `${names} of the lost ${lost} may have the only replica of some data: ${because}`;
     if (waited < SETTLE_SECONDS) return { kind: 'wait', reason };
     // What is missing may be on the disks that are there: they serve once the new host is deployed.
     if (moved.length > 0) return { kind: 'nothing-to-do', left: [] };
@@ -122,7 +122,7 @@ function decideGone({ lost, gone, moved, source, waited }: Gone): RecoveryVerdic
     kind: 'steps',
     steps: [takeOut(source.host, lost, gone)],
     warnings:
-      differing === '' ? [] : [`a scrub found copies that differ (${differing}); the good ones may be on ${names}`],
+      differing === '' ? [] : [`a scrub found inconsistent replicas (${differing}); the good ones may be on ${names}`],
     left: [],
   };
 }

@@ -119,7 +119,7 @@ function onOne([host, ...elseOn]: readonly string[], step: Step): readonly Membe
 
 function drainStep(host: string): Step {
   return {
-    does: `wait until all data has its copies, then hold ${host} in`,
+    does: `wait until all data is fully replicated, then hold ${host} in`,
     script: {
       text: `${AWAIT_WHOLE}\n${sh`timeout 30 ceph --connect-timeout 10 osd set-group noout ${host} </dev/null >&2`}\n`,
       timeout: CLEAN_DEADLINE + 90,
@@ -129,7 +129,7 @@ function drainStep(host: string): Step {
 
 function undrainStep(host: string): Step {
   return {
-    does: `wait until all data has its copies again`,
+    does: `wait until all data is fully replicated again`,
     script: {
       text: `${AWAIT_WHOLE}\n${sh`timeout 30 ceph --connect-timeout 10 osd unset-group noout ${host} </dev/null >&2`}\n`,
       timeout: CLEAN_DEADLINE + 90,

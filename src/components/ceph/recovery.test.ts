@@ -55,7 +55,7 @@ describe('Ceph monitors', () => {
     {
       name: 'one lost its data',
       outputs: [peon, peon, 'unit inactive\nstatus \n'],
-      expected: ['nothing', 'ctl3: Ceph monitor: no data; `hastack apply` makes it anew'],
+      expected: ['nothing', 'ctl3: Ceph monitor: no data; `hastack apply` recreates it'],
     },
     { name: 'one is away', outputs: [peon, peon, undefined], expected: ['nothing', 'ctl3 is not reached: no route'] },
     {

@@ -141,7 +141,7 @@ function moveOf(
   if (!view.read) return [{ left: `${view.host} is not reached: ${view.reason}` }];
   const { data, stopped, boots, ready, detail } = view.view;
   if (ready) return [];
-  if (!data) return [{ left: `${view.host}: ${title}: no data; \`hastack apply\` makes it anew` }];
+  if (!data) return [{ left: `${view.host}: ${title}: no data; \`hastack apply\` recreates it` }];
   if (stopped && !(boots && waited < patience)) return [{ step: start(view.host) }];
   const what = `${title} on ${view.host}: ${detail}`;
   return waited < patience ? [{ wait: what }] : [{ left: what }];

@@ -36,5 +36,5 @@ export function movingVolumeGroup(ctx: ClusterContext): MemberGroup {
 }
 
 export function movingVolumeHealth(title: string): HealthCheck {
-  return { name: `${title} runs where the mirror is`, script: whereItRuns(VOLUME_SERVICE, RUNS) };
+  return { name: `${title} runs on the DRBD primary`, script: whereItRuns(VOLUME_SERVICE, RUNS) };
 }

@@ -71,7 +71,7 @@ export default component({
   ],
   health: (ctx) => [
     {
-      name: 'etcd member reads from a majority',
+      name: 'etcd member has quorum',
       script: `${sh`answer=$(curl -s -m 10 ${healthUrl(ctx, ctx.host.name, '/health')} || true)`}
 echo "\${answer:-no answer}"; case "$answer" in *'"health":"true"'*) ;; *) false ;; esac`,
     },

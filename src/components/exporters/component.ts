@@ -53,9 +53,7 @@ export default component({
   units: [`${UNIT}.service`],
   metrics: [{ job: 'node', port: PORT, use: 'internal' }],
   steps: [{ on: 'each', resources }],
-  health: (ctx) => [
-    { name: 'measurements of the host can be read', answers: `http://${ctx.address('internal')}:${PORT}/` },
-  ],
+  health: (ctx) => [{ name: 'node exporter answers', answers: `http://${ctx.address('internal')}:${PORT}/` }],
   // Nobody but who looks at it misses it.
   failure: () => [],
 });

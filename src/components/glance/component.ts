@@ -100,7 +100,7 @@ export default component({
       : [],
   health: (ctx) =>
     isMirrored(ctx.cluster, NAME)
-      ? [{ name: 'Glance answers where the mirror is', script: whereItRuns(UNIT, answers(ctx.address('internal'))) }]
+      ? [{ name: 'Glance answers on the DRBD primary', script: whereItRuns(UNIT, answers(ctx.address('internal'))) }]
       : [answersOnHost(ctx, 'Glance', { endpoint, unit: UNIT })],
   failure,
 });

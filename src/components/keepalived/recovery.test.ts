@@ -44,7 +44,7 @@ function told(
   return verdict.kind === 'nothing-to-do' ? ['nothing', ...verdict.left] : [verdict.kind];
 }
 
-const ANEW = 'start Keepalived anew, which';
+const ANEW = 'restart Keepalived, which';
 
 describe('addresses', () => {
   it.each([
@@ -88,10 +88,7 @@ describe('addresses', () => {
     {
       name: 'held by none, because HAProxy answers nowhere',
       views: read(...[1, 2, 3].map(() => host([], { balances: false }))),
-      expected: [
-        expect.stringContaining('ctl1 start HAProxy anew'),
-        expect.stringContaining('ctl2 start HAProxy anew'),
-      ],
+      expected: [expect.stringContaining('ctl1 restart HAProxy'), expect.stringContaining('ctl2 restart HAProxy')],
     },
     {
       name: 'held by none, because no service runs that it could lead to',

@@ -167,7 +167,7 @@ function heldByNone(vip: VipPlan, views: readonly View[], { waited, without }: R
 function restartStep(host: string, why: string): RecoveryStep {
   return {
     host,
-    does: `start Keepalived anew, which ${why}`,
+    does: `restart Keepalived, which ${why}`,
     script: {
       timeout: 90,
       text: `timeout 10 systemctl stop keepalived.service </dev/null || systemctl kill --signal=KILL keepalived.service 2>/dev/null || :
@@ -180,7 +180,7 @@ ${startUnitScript({ name: 'keepalived', startTimeout: 60 })}`,
 function restartHaproxyStep(host: string): RecoveryStep {
   return {
     host,
-    does: 'start HAProxy anew: it answers on no host, so none may hold an address',
+    does: 'restart HAProxy: it answers on no host, so none may hold an address',
     script: {
       timeout: 90,
       text: `timeout 10 systemctl stop haproxy.service </dev/null || systemctl kill --signal=KILL haproxy.service 2>/dev/null || :

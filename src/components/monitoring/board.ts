@@ -39,7 +39,7 @@ export function boardJson(ctx: ClusterContext): string {
 function panelsOf(ctx: ClusterContext): readonly Panel[] {
   const jobs = new Set(ctx.contributions('metrics').map(({ job }) => job));
   const holders = {
-    title: 'Who holds the shared addresses',
+    title: 'VIP holders',
     legend: '{{address}} on {{host}}',
     unit: 'short',
   } as const;
@@ -87,7 +87,7 @@ const PANELS: readonly Panel[] = [
   }),
   ...byHost('rabbitmq', 'short', { 'Messages that wait': 'sum by (host) (rabbitmq_queue_messages_ready)' }),
   {
-    title: 'Room that is taken in Ceph',
+    title: 'Used Ceph capacity',
     job: 'ceph',
     expr: 'max(ceph_cluster_total_used_bytes / ceph_cluster_total_bytes)',
     legend: 'all disks',

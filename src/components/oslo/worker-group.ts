@@ -36,7 +36,7 @@ export function workerGroup(ctx: ClusterContext, options: WorkerGroupOptions): M
 /** For `status`: active, and connected to a broker. */
 export function workerHealth(ctx: ClusterContext, name: string, unit: string): HealthCheck {
   return {
-    name: `${name} takes work from RabbitMQ`,
+    name: `${name} consumes from RabbitMQ`,
     connected: { unit, ports: brokerPorts(ctx) },
     restarts: unit,
   };

@@ -78,7 +78,7 @@ function joinAnewStep(
   const join = joinScript(ctx, host, { databases: [database], cluster });
   return {
     host,
-    does: `set the ${NAME[database]} database of OVN aside and let it join anew`,
+    does: `set the ${NAME[database]} database of OVN aside and rejoin the cluster`,
     destroys: `the ${NAME[database]} database on ${host} (${why}) is moved to ${file}.aside-<time>; ${KEPT_TEXT}`,
     script: {
       timeout: (join.timeout ?? 60) + 30,

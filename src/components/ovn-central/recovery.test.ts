@@ -65,7 +65,7 @@ function told(...given: Parameters<typeof decide>): readonly string[] {
   return verdict.kind === 'wait' ? [`wait: ${verdict.reason}`] : ['nothing', ...verdict.left];
 }
 
-const ANEW = 'set the northbound database of OVN aside and let it join anew';
+const ANEW = 'set the northbound database of OVN aside and rejoin the cluster';
 
 describe('OVN databases with a leader', () => {
   it.each([

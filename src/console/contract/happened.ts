@@ -15,7 +15,7 @@ const Happening = z.discriminatedUnion('kind', [
     kind: z.literal('away'),
     host: z.string(),
     reason: z.string(),
-    by: z.string().nullable().describe('Who had taken it out of use on purpose'),
+    by: z.string().nullable().describe('Who had put it into maintenance'),
     ...span,
   }),
   z.object({ kind: z.literal('ill'), host: z.string(), component: z.string(), title: z.string(), ...span }),

@@ -1,4 +1,4 @@
-// How each server is used now: load, memory, disks, what failed on it, its board, and its part in running instances.
+// How each server is used now: load, memory, disks, what failed on it, its BMC, and its part in running instances.
 import { z } from 'zod';
 import { MaintenanceTask } from './maintenance.ts';
 import { Replacement } from './replacement.ts';
@@ -34,10 +34,10 @@ export type HostUse = z.infer<typeof HostUse>;
 const HostLook = z.object({
   name: z.string(),
   use: HostUse.nullable().describe('Null: it does not answer, or has not yet'),
-  board: z.enum(['none', 'on', 'off', 'silent', 'unknown']).describe('What its board says of its power'),
+  board: z.enum(['none', 'on', 'off', 'silent', 'unknown']).describe('Power state according to its BMC'),
   compute: ComputeHost.nullable(),
   drain: Drain.nullable(),
-  isOut: z.boolean().describe('It was taken out of use for maintenance, and may be switched off'),
+  isOut: z.boolean().describe('It is in maintenance, and may be switched off'),
 });
 export type HostLook = z.infer<typeof HostLook>;
 

@@ -3,9 +3,7 @@ import { z } from 'zod';
 import { CAPABILITIES } from '../../model/capability.ts';
 import { HOST_WORKS } from '../../model/operator-act.ts';
 
-const work = z
-  .enum(HOST_WORKS)
-  .describe('update reboots as well. leave: out of use until it is given back with return.');
+const work = z.enum(HOST_WORKS).describe('update reboots as well. leave: in maintenance until return.');
 
 const wish = {
   work,

@@ -40,7 +40,7 @@ const HostNow = z.object({
       needs: z.array(z.string()).describe('Servers that must not fail until it is back'),
     })
     .nullable()
-    .describe('It was taken out of use on purpose, by `hastack maintenance`; it may still answer'),
+    .describe('It was drained by `hastack maintenance`; it may still answer'),
   holds: z.array(z.string()).describe('Names of the VIPs that are on it'),
   problems: z.array(Problem),
   ifLost: z.array(Effect).describe('What its loss would cost now, on top of what has failed already'),

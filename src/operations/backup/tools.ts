@@ -34,7 +34,7 @@ export async function ask(tools: BackupTools, host: string, script: Script): Pro
     code: 'apply-failed',
     host,
     message: `${host}: ${lastLine(stderr) ?? lastLine(stdout) ?? `exit status ${code}`}`,
-    hint: 'Mend what is said there, then run the same command again: it continues.',
+    hint: 'Fix the reported error, then run the same command again: it continues.',
   });
 }
 

@@ -22,7 +22,7 @@ export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, 
   const machine = look.machines.find(({ name }) => name === host);
   if (machine === undefined) return 'it runs none';
   const { refusal } = movesFrom(host, look);
-  if (refusal !== null && !stopInstances) throw staying(host, 'the others have no room for them');
+  if (refusal !== null && !stopInstances) throw staying(host, 'the other hosts lack the capacity');
   if (machine.enabled) await desk.loggedIn(async (session) => enableComputeHost(session, machine, OUT_OF_USE));
   const reasons = new Map<string, string | undefined>();
   let instances: readonly CloudInstance[];

@@ -86,7 +86,7 @@ async function repair(run: RecoverRun, evidence: readonly string[], progress: Pr
     const needed = recovery.needs?.find((id) => stuck.has(id));
     if (needed !== undefined) {
       stuck.add(recovery.id);
-      left.push(`${recovery.id}: not looked after before ${needed} is mended`);
+      left.push(`${recovery.id}: not looked after before ${needed} is repaired`);
       continue;
     }
     // One after the other: what comes later may need what comes before.

@@ -271,8 +271,8 @@ describe('a blank host in the place of a lost one', () => {
 
   test.each([
     { power: 'off' as const, doubt: undefined },
-    { power: 'on' as const, doubt: expect.stringMatching(/the board of ctl3 says that it is on/) },
-    { power: 'unknown' as const, doubt: expect.stringMatching(/no board tells/) },
+    { power: 'on' as const, doubt: expect.stringMatching(/the BMC of ctl3 says that it is on/) },
+    { power: 'unknown' as const, doubt: expect.stringMatching(/no BMC tells/) },
   ])('comes with a doubt about the old one unless its board says off: $power', async ({ power, doubt }) => {
     const { asked } = await replace(await Cluster.withBlankHost(), { power });
     expect(asked[0]?.doubt).toEqual(doubt);

@@ -108,7 +108,7 @@ export async function settleIn({ host, recoveries, planned, ...run }: SettleRun)
   throw new HastackError({
     code: 'apply-failed',
     message: `${host} is deployed, and this is left: ${report.left.join('; ')}`,
-    hint: '`hastack recover` says more and mends it',
+    hint: '`hastack recover` diagnoses and repairs it',
   });
 }
 
@@ -158,7 +158,7 @@ function onlyFor(host: string, steps: readonly RecoveryStep[]): void {
   if (repair === undefined) return;
   throw new HastackError({
     code: 'refused',
-    message: `the others are not well: ${repair.host} would have to ${repair.does}`,
+    message: `the other hosts are not healthy: ${repair.host} would have to ${repair.does}`,
     hint: `first \`hastack recover --without ${host}\`, then run this again`,
   });
 }
@@ -167,6 +167,6 @@ function doubtAbout(host: string, power: 'off' | 'on' | 'unknown' | undefined): 
   // The new host answers, so a board that says off is that of the old one.
   if (power === 'off') return undefined;
   return power === 'on'
-    ? `the board of ${host} says that it is on, which may mean the new host`
-    : `no board tells whether the old ${host} is on`;
+    ? `the BMC of ${host} says that it is on, which may mean the new host`
+    : `no BMC tells whether the old ${host} is on`;
 }

@@ -12,7 +12,7 @@ export function cloudRoutes({ cloud, drains, hosts }: Pick<Behind, 'cloud' | 'dr
       method: 'GET',
       path: '/api/v1/hosts',
       role: 'look',
-      summary: 'How busy every server is, what failed on it, its board, and its instances',
+      summary: 'How busy every server is, what failed on it, its BMC, and its instances',
       input: NOTHING,
       answer: Hosts,
       handle: async () => hosts.look(),

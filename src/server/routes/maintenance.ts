@@ -10,7 +10,7 @@ export function maintenanceRoutes({ maintenance }: Pick<Behind, 'maintenance'>):
       method: 'GET',
       path: '/api/v1/maintenance',
       role: 'look',
-      summary: 'What updating, rebooting or taking servers out of use would do; changes nothing',
+      summary: 'What updating, rebooting or draining servers would do; changes nothing',
       input: MaintenanceWish,
       answer: MaintenancePlan,
       handle: async (wish) => maintenance.plan(wish),

@@ -18,7 +18,7 @@ const THERE =
 /** Services that do the same here, when the spec asks for them. */
 const INSTEAD: Readonly<Record<string, string>> = {
   enable_masakari:
-    'instance-ha: true below services, once every host has its board (bmc), runs instances again elsewhere',
+    'instance-ha: true below services, once every host has its BMC (bmc), runs instances again elsewhere',
   enable_ceph_rgw: 'the gateway stays with your Ceph; this version does not register it in Keystone',
   enable_prometheus: 'monitoring below services has Prometheus, and sends mails',
 };

@@ -55,16 +55,16 @@ networks:
   management: { cidr: ${site.management}, speed: 1G, interface: eno1 }
   # service to service, tunnels, storage
   data: { cidr: ${site.data}, speed: 10G, interface: bond0 }
-  # towards the world: instances get their floating addresses here
+  # external network with the floating IPs of instances
   external: { cidr: 203.0.113.0/24, zone: edge, interface: eno3, gateway: 203.0.113.1, floating: 203.0.113.100-203.0.113.199 }`;
 }
 
 export function vips(site: Site, more: readonly string[] = []): string {
-  return `# Addresses that move to a living host when theirs fails.
+  return `# Virtual IPs (VIPs), which fail over between hosts.
 vips:
-  # what users type; \`name\` goes into the certificate
+  # public API endpoint; \`name\` goes into the certificate
   public: { network: management, address: ${at(site.management, 10)}, name: ${site.publicName} }
-  # what the services use among themselves
+  # internal API endpoint
   internal: { network: data, address: ${at(site.data, 10)} }${more.map((line) => `\n  ${line}`).join('')}`;
 }
 
@@ -75,8 +75,8 @@ export function hosts(site: Site, lines: readonly HostLine[], comments: readonly
     return `  ${`${name}:`.padEnd(width + 2)}{ roles: [${roles.join(', ')}], domains: { rack: ${rack}, power: ${power} }, addresses: ${addresses}${bmc === true ? `, bmc: { kind: redfish, address: 10.10.9.${index} }` : ''} }`;
   });
   const intro = [
-    '# The servers. `domains` says what they share and lose together: racks, power feeds, switches.',
-    '# Power control and fencing need a board, with its own address on each host:',
+    '# The servers. `domains` names their failure domains: racks, power feeds, switches.',
+    '# Power control and fencing need a BMC, with its own address on each host:',
     '#   bmc: { kind: redfish, address: 10.10.9.11 }',
     ...comments.map((comment) => `# ${comment}`),
   ];
@@ -99,7 +99,7 @@ const RELAXED = `
     relaxed: { survives: [host], within: 3min }`;
 
 export function availability(engine: string, survives: string, within: Within = WITHIN): string {
-  return `# Promises: \`hastack simulate\` proves them, \`hastack drill\` measures them.
+  return `# Availability targets: \`hastack simulate\` checks them, \`hastack drill\` measures them.
 availability:
   engine: ${engine}
   tiers:

@@ -5,7 +5,7 @@ import { specRule } from './rule.ts';
 export default specRule({
   id: 'spec.bmc-system',
   severity: 'warning',
-  impact: 'The power of another server behind the same board may be cut.',
+  impact: 'The power of another server behind the same BMC may be cut.',
   source: 'IPMI 2.0, 28.3 (Chassis Control)',
   reads: ['hosts'],
   check: ({ spec }) =>
@@ -16,7 +16,7 @@ export default specRule({
             {
               path: ['hosts', host, 'bmc', 'system'],
               host,
-              message: `${host} names a system of its board, which IPMI cannot tell apart.`,
+              message: `${host} names a system of its BMC, which IPMI cannot tell apart.`,
               remediation: 'Write kind: redfish, or the address that is this host alone, without system.',
             },
           ],

@@ -101,7 +101,7 @@ function hostHits(cluster: Cluster, hosts: readonly string[], named: boolean): r
       // Who has one or two hosts knows; with more, some could keep a copy.
       severity: hosts.length === 1 && cluster.hosts.length < COPIES ? 'info' : 'warning',
       impact:
-        hosts.length === 1 ? 'One copy of the data.' : 'Two copies: when either host is away, nothing is written.',
+        hosts.length === 1 ? 'One replica of the data.' : 'Two replicas: when either host is away, nothing is written.',
       message: `Ceph has ${plural(hosts.length, 'storage host')} (${hosts.join(', ')}).`,
       remediation: [add, more.length === 0 ? '' : give].filter((text) => text !== '').join(' '),
     },

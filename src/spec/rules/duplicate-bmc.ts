@@ -39,7 +39,7 @@ export default specRule({
             path,
             host,
             message: `${host} and ${other.host} have the same BMC address ${address}.`,
-            remediation: `Write the address of ${host}'s own board. If one board serves both, write which system each is (bmc.system).`,
+            remediation: `Write the address of ${host}'s own BMC. If one BMC serves both, write which system each is (bmc.system).`,
           },
         ];
       }),
@@ -52,7 +52,7 @@ export default specRule({
           path,
           host,
           message: `The BMC of ${host} has the address ${address} of ${owner}.`,
-          remediation: 'Write the address of the board itself.',
+          remediation: 'Write the address of the BMC itself.',
         },
       ];
     });

@@ -8,17 +8,15 @@ const subnet = {
   gateway: z
     .union([value.address, z.literal(false)])
     .optional()
-    .describe('Its router; the first address unless given, false for none.')
+    .describe('Gateway address; the first address unless given, false for none.')
     .meta({ title: 'an address, or false', examples: ['192.168.10.1'] }),
-  pool: value.addressRange.optional().describe('Addresses that are given out, first to last; all unless given.'),
+  pool: value.addressRange.optional().describe('Allocation pool; the whole subnet unless given.'),
   dns: z
     .array(value.address)
     .optional()
     .describe('DNS servers of its instances.')
     .meta({ title: 'a list of addresses', examples: ['[10.10.1.1]'] }),
-  dhcp: value.flag
-    .optional()
-    .describe('Whether instances are told their address; true unless given, false on external networks.'),
+  dhcp: value.flag.optional().describe('Enables DHCP; true unless given, false on external networks.'),
 };
 
 const addresses = {
@@ -33,7 +31,7 @@ const addresses = {
         .meta({ title: 'a subnet', examples: ['{ cidr: 2001:db8:10::/64 }'] }),
     )
     .optional()
-    .describe('More addresses on the same network: IPv6 beside IPv4, for example.')
+    .describe('Additional subnets: IPv6 beside IPv4, for example.')
     .meta({ title: 'a list of subnets', examples: ['[{ cidr: 2001:db8:10::/64 }]'] }),
   mtu: z
     .int()
@@ -59,7 +57,7 @@ export const provider = z
   .strictObject({
     physical: physical.optional(),
     vlan,
-    external: value.flag.optional().describe('Routers lead to it, and floating addresses are there.'),
+    external: value.flag.optional().describe('An external network, for router gateways and floating IPs.'),
     shared: value.flag.optional().describe('Every project may connect instances to it.'),
     ...addresses,
   })
@@ -71,13 +69,13 @@ export const projectNetwork = z
 
 export const router = z
   .strictObject({
-    external: objectName.optional().describe('The external network that it leads to.').meta({ title: 'a name', examples: ['public'] }),
+    external: objectName.optional().describe('External network of the gateway.').meta({ title: 'a name', examples: ['public'] }),
     snat: value.flag
       .optional()
-      .describe('false: instances keep their addresses outside, and the router above needs a route to them.'),
+      .describe('false: disables SNAT. The upstream router then needs a route to the instances.'),
     address: value.address
       .optional()
-      .describe('Its own on the external network, for routes that are written once. A free one unless given.'),
+      .describe('Fixed address on the external network, for static routes. A free one unless given.'),
     networks: z
       .array(objectName)
       .optional()
@@ -101,6 +99,6 @@ const allowed = z
 
 export const securityGroups = named(
   z.array(allowed).meta({ title: 'a list of what may come in', examples: ['[ping, ssh]'] }),
-  'what may come in, by security group',
+  'ingress rules by security group',
   '{ default: [ping, ssh] }',
 );

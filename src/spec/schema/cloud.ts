@@ -30,7 +30,7 @@ const quota = z
       .describe('Memory of all its instances.')
       .meta({ title: 'a size with its unit (M, G, T), or -1 for no limit', examples: ['50G'] }),
     volumes: limit,
-    gigabytes: limit.describe('Of all its volumes and snapshots.'),
+    gigabytes: limit.describe('Total size of volumes and snapshots.'),
     snapshots: limit,
     backups: limit,
     networks: limit,
@@ -59,7 +59,7 @@ const flavor = z
       .array(objectName)
       .min(1)
       .optional()
-      .describe('Only these may use it; everybody unless given.')
+      .describe('Projects with access to the flavor; public unless given.')
       .meta({ title: 'a list of projects', examples: ['[physics]'] }),
   })
   .meta({ title: 'a flavor', examples: ['{ vcpus: 2, ram: 4G, disk: 20 }'] });
@@ -73,14 +73,14 @@ const image = z
       .string()
       .regex(/^(?:sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128})$/i)
       .optional()
-      .describe('What the image has to be; nothing else is uploaded.')
+      .describe('Expected checksum, verified before the upload.')
       .meta({ title: 'a checksum with its kind', examples: ['sha256:9f86d081884c7d65…'] }),
     format: z.enum(['qcow2', 'raw', 'vmdk', 'vhd', 'vhdx', 'vdi', 'iso']).optional().describe('qcow2 unless given.'),
     guest: z.enum(['linux', 'windows']).optional().describe('windows: virtio-scsi, and no more than the two sockets that its clients use.'),
-    firmware: z.enum(['bios', 'uefi']).optional().describe('What it boots with. uefi also selects the machine type q35.'),
+    firmware: z.enum(['bios', 'uefi']).optional().describe('Boot firmware. uefi also selects the machine type q35.'),
     agent: value.flag.optional().describe('The QEMU guest agent runs in it: snapshots are consistent.'),
-    minDisk: z.int().min(0).optional().describe('GB that an instance needs at least.').meta({ title: 'a whole number of GB', examples: [10] }),
-    minRam: value.size.optional().describe('Memory that an instance needs at least.'),
+    minDisk: z.int().min(0).optional().describe('Minimum root disk in GB.').meta({ title: 'a whole number of GB', examples: [10] }),
+    minRam: value.size.optional().describe('Minimum memory.'),
     visibility: z.enum(['public', 'community', 'shared', 'private']).optional().describe('public unless given.'),
     properties,
   })
@@ -88,15 +88,15 @@ const image = z
 
 const instance = z
   .strictObject({
-    image: objectName.describe('What it begins from.').meta({ title: 'a name', examples: ['debian-13'] }),
-    flavor: objectName.describe('Its size.').meta({ title: 'a name', examples: ['m1.small'] }),
-    networks: z.array(objectName).min(1).describe('Of its project, or shared ones.').meta({ title: 'a list of networks', examples: ['[lan]'] }),
+    image: objectName.describe('Image to boot from.').meta({ title: 'a name', examples: ['debian-13'] }),
+    flavor: objectName.describe('Flavor of the instance.').meta({ title: 'a name', examples: ['m1.small'] }),
+    networks: z.array(objectName).min(1).describe('Project or shared networks to attach.').meta({ title: 'a list of networks', examples: ['[lan]'] }),
     securityGroups: z.array(objectName).min(1).optional().describe('default unless given.').meta({ title: 'a list of security groups', examples: ['[web]'] }),
-    volume: z.int().min(1).optional().describe('It boots from a volume of so many GB, which goes with it.').meta({ title: 'a whole number of GB', examples: [20] }),
-    userData: z.string().max(49_000).optional().describe('For cloud-init. Unless given, it lets in the keys of the users of its project.').meta({ title: 'a text', examples: ['"#cloud-config …"'] }),
+    volume: z.int().min(1).optional().describe('Size in GB of a boot volume, which is deleted with the instance.').meta({ title: 'a whole number of GB', examples: [20] }),
+    userData: z.string().max(49_000).optional().describe('User data for cloud-init. The default authorises the SSH keys of all users of the project.').meta({ title: 'a text', examples: ['"#cloud-config …"'] }),
     properties: properties.describe('Its metadata.').meta({ title: 'texts by name', examples: ['{ HA_Priority: 10 }'] }),
   })
-  .describe('Started when the project has none of this name. One that is there is never changed.')
+  .describe('Started when the project has none of this name. An existing instance is never changed.')
   .meta({ title: 'an instance', examples: ['{ image: debian-13, flavor: m1.small, networks: [lan] }'] }); // prettier-ignore
 
 const roles = z.record(objectName, z.union([objectName, z.array(objectName).min(1)]));
@@ -106,7 +106,7 @@ const projectFields = {
   quota: quota.optional(),
   users: roles
     .optional()
-    .describe('Who works in it, with a role or several.')
+    .describe('Users of the project, each with one or more roles.')
     .meta({ title: 'roles by user', examples: ['{ anna: member }'] }),
   groups: roles
     .optional()
@@ -152,7 +152,7 @@ const course = z
     domain: objectName.optional().describe('Default unless given.'),
     role: objectName
       .optional()
-      .describe('Of each student in the own project; member unless given. admin would apply to the whole cloud.'),
+      .describe('Role of each student in their project; member unless given. admin would apply to the whole cloud.'),
     ...projectFields,
   })
   .meta({ title: 'a course', examples: ['{ students: 40, until: 2027-07-31, quota: { instances: 2 } }'] });
@@ -168,7 +168,7 @@ const content = {
     '{ fast: { properties: { volume_backend_name: ceph } } }',
   ),
   networks: named(provider, 'provider networks by name', '{ public: { physical: external, external: true } }'),
-  quota: quota.optional().describe('Of every project in this file, below what it says itself.'),
+  quota: quota.optional().describe('Default quota of the projects in this file.'),
   projects: named(project, 'projects by name', '{ physics: { users: { anna: member } } }'),
   users: named(user, 'users by name', '{ anna: { email: anna@example.org } }'),
   groups: named(group, 'groups by name', '{ teachers: { users: [anna] } }'),
@@ -182,7 +182,7 @@ export const cloud = z
       .array(value.path)
       .min(1)
       .optional()
-      .describe('Files with more of it, so that teachers can keep their courses in their own.')
+      .describe('Additional files with cloud objects, for example one per course.')
       .meta({ title: 'a list of files', examples: ['[courses/2027.yaml]'] }),
     ...content,
   })

@@ -44,19 +44,19 @@ function bytes(amount: string | undefined, unit: string | undefined): number | u
 
 const rule = z
   .strictObject({
-    empty: z.literal(true).optional().describe('Every empty disk; says so where nothing else is asked of them.'),
+    empty: z.literal(true).optional().describe('Selects every empty disk, when no other filter is given.'),
     model: z
       .string()
       .min(1)
       .max(100)
       .optional()
       .describe('A part of the name of the model, as `lsblk -o MODEL` has it.'),
-    size: size.optional().describe('Size of the disks as they are sold: `4T`, or a range, `"1T:4T"`, `"1T:"`.'),
+    size: size.optional().describe('Nominal disk size: `4T`, or a range, `"1T:4T"`, `"1T:"`.'),
     rotational: value.flag.optional().describe('true: hard disks only; false: SSDs and NVMe only.'),
     except: z
       .array(path)
       .optional()
-      .describe('Disks that are never taken.')
+      .describe('Disks to exclude.')
       .meta({ title: 'a list of absolute paths', examples: ['[/dev/disk/by-path/pci-0000:00:1f.2-ata-2]'] }),
   })
   .refine((given) => Object.keys(given).some((key) => key !== 'except'), {

@@ -113,7 +113,7 @@ const INSTEAD: Readonly<Record<string, string | undefined>> = Object.assign(Obje
 
 const ANSWERS: Readonly<Record<string, string | undefined>> = Object.assign(Object.create(null) as object, {
   vlan: 'A VLAN is part of the name of its interface: write interface: eno1.20 for VLAN 20 on eno1.',
-  password: 'No password stands in a spec. That of the boards is asked for by: hastack state bmc',
+  password: 'No password stands in a spec. That of the BMCs is asked for by: hastack state bmc',
 });
 
 /** What to write for a key that is not known there. */

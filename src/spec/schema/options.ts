@@ -12,7 +12,7 @@ const tier = z
         'What may fail, one at a time: process, host, nic, disk, network, or a failure domain of the hosts (rack, power, ...).',
       )
       .meta({ title: 'a list of what may fail', examples: ['[host, rack]'] }),
-    within: value.duration.describe('How long users may notice it.'),
+    within: value.duration.describe('Longest acceptable outage.'),
   })
   .meta({ title: 'an availability tier', examples: ['{ survives: [host], within: 60s }'] });
 
@@ -37,12 +37,12 @@ const assumptions = z.strictObject({
   processMtbfHours: positive.optional().describe('Mean hours between failures of one process.'),
   networkMtbfHours: positive.optional().describe('Mean hours between failures of a whole network.'),
   bmcMtbfHours: positive.optional().describe('Mean hours between failures of a baseboard management controller.'),
-  externalMtbfHours: positive.optional().describe('Mean hours between failures of a thing outside of the cluster.'),
+  externalMtbfHours: positive.optional().describe('Mean hours between failures of an external dependency.'),
   repairHours: positive.optional().describe('Mean hours until a failed host is back.'),
   manualMinutes: positive.optional().describe('Minutes until a human has restarted what did not recover by itself.'),
   frozenShare: ratio.optional().describe('Share of the failures of processes that leave them frozen, not dead.'),
   coverage: ratio.optional().describe('Share of failovers that work without a human; drills measure it.'),
-  commonCause: ratio.optional().describe('Share of failures that take more than one host.'),
+  commonCause: ratio.optional().describe('Share of failures that affect more than one host.'),
 });
 
 export const availability = z
@@ -50,21 +50,21 @@ export const availability = z
     engine: z
       .enum(['keepalived', 'pacemaker'])
       .optional()
-      .describe('Who starts the services and watches them: systemd (keepalived), or Pacemaker.'),
+      .describe('What starts and monitors the services: systemd (keepalived), or Pacemaker.'),
     tiers: z
       .record(z.string(), tier)
       .optional()
-      .describe('Promises: `simulate` proves them, `drill` measures them.')
+      .describe('Availability targets: `simulate` checks them, `drill` measures them.')
       .meta({ title: 'tiers by name', examples: ['{ standard: { survives: [host], within: 60s } }'] }),
     capabilities: z
       .strictObject(
         Object.fromEntries(CAPABILITIES.map((name) => [name, value.reference.optional()])) as CapabilityShape,
       )
       .optional()
-      .describe('Which tier each thing that users can do is promised.'),
+      .describe('The tier required of each capability.'),
     assumptions: assumptions.optional().describe('Figures for the availability estimate; put your own in.'),
   })
-  .describe('What the cluster promises.');
+  .describe('Availability targets.');
 
 type CapabilityShape = Record<(typeof CAPABILITIES)[number], z.ZodOptional<typeof value.reference>>;
 

@@ -11,7 +11,7 @@ export const network = z
       .enum(['underlay', 'overlay', 'edge'])
       .optional()
       .describe(
-        'underlay: between the hosts; edge: towards the users, where floating addresses live; overlay: a network that tunnels carry.',
+        'underlay: between the hosts; edge: towards the users, with the floating IPs; overlay: a network that tunnels carry.',
       ),
     speed: value.speed.optional().describe('Speed of the slowest link on it; `check --hosts` compares.'),
     mtu: z
@@ -23,7 +23,7 @@ export const network = z
       .meta({ title: 'an MTU in bytes, 576 to 65535', examples: [1500] }),
     interface: value.interfaceName.optional().describe('Interface on every host; a host may name another one.'),
     gateway: value.address.optional().describe('Default gateway on this network.'),
-    floating: value.addressRange.optional().describe('Addresses that instances may get, first to last.'),
+    floating: value.addressRange.optional().describe('Range of floating IPs.'),
   })
   .meta({ title: 'a network', examples: ['{ cidr: 10.10.1.0/24, interface: eno1 }'] });
 
@@ -36,8 +36,8 @@ type UsesShape = Record<(typeof NETWORK_USES)[number], z.ZodOptional<typeof valu
 export const vip = z
   .strictObject({
     network: value.reference.describe('Network the address belongs to.'),
-    address: value.address.describe('The address that moves between the load balancers.'),
-    name: value.dnsName.optional().describe('Name that users type; also goes into the certificate.'),
+    address: value.address.describe('The address that fails over between the load balancers.'),
+    name: value.dnsName.optional().describe('DNS name of the VIP; included in the certificate.'),
     hosts: z
       .array(value.reference)
       .min(1)
@@ -56,13 +56,11 @@ export const vip = z
 
 const bmc = z
   .strictObject({
-    kind: z.enum(['redfish', 'ipmi']).describe('How the board is spoken to.'),
-    address: value.address.describe('Address of the board.'),
+    kind: z.enum(['redfish', 'ipmi']).describe('BMC protocol.'),
+    address: value.address.describe('Address of the BMC.'),
     port: value.port.optional().describe('443 for redfish, 623 for ipmi unless given.'),
-    user: z.string().min(1).max(64).optional().describe('User; the password is a secret and never stands in the spec.'),
-    system: value.label
-      .optional()
-      .describe('Which system of a Redfish board this host is, as the board names it; needed where it has several.'),
+    user: z.string().min(1).max(64).optional().describe('BMC user. Set the password with `hastack state bmc`.'),
+    system: value.label.optional().describe('Redfish system ID of this host; required if the BMC manages several.'),
   })
   .meta({ title: 'a baseboard management controller', examples: ['{ kind: redfish, address: 10.10.9.21 }'] });
 
@@ -71,12 +69,12 @@ export const host = z
     roles: z
       .array(z.enum(ROLES))
       .optional()
-      .describe('What the host is for; decides what runs on it.')
+      .describe('Roles of the host, which determine its services.')
       .meta({ title: 'a list of roles', examples: ['[control, network]'] }),
     domains: z
       .record(z.string(), value.label)
       .optional()
-      .describe('What it shares with others and may fail together with them: rack, power, switch.')
+      .describe('Failure domains of the host: rack, power, switch.')
       .meta({ title: 'failure domains', examples: ['{ rack: r1, power: a }'] }),
     addresses: z
       .record(z.string(), value.address)
@@ -89,14 +87,12 @@ export const host = z
       .meta({ title: 'interfaces by network', examples: ['{ data: bond0 }'] }),
     devices: devices
       .optional()
-      .describe(
-        'Its disks for Ceph or the mirror, where `services.ceph.devices` or `services.drbd.devices` do not fit it.',
-      ),
+      .describe('Disks for Ceph or DRBD on this host; overrides `services.ceph.devices` or `services.drbd.devices`.'),
     bmc: bmc.optional().describe('Its baseboard management controller, for power control and fencing.'),
     watchdog: value.flag
       .optional()
       .describe(
-        'true: a compute host resets itself by its watchdog (/dev/watchdog) when the cluster has lost it; for boards that lose their power with their host.',
+        'true: a compute host self-fences through /dev/watchdog when it loses contact with the cluster; for BMCs that lose power with their host.',
       ),
     ssh: z
       .strictObject({

@@ -25,8 +25,8 @@ export default service({
     fileSize: value.size.optional().describe('Size of OSDs on files.'),
     metrics: value.flag
       .optional()
-      .describe('Metrics for Prometheus on port 9283 of the hosts of the monitors; `operators` lets its server in.'),
-    existing: existing.optional().describe('A Ceph that is there already: it is used, and none is deployed.'),
+      .describe('Metrics for Prometheus on port 9283 of the monitor hosts; add the Prometheus server to `operators`.'),
+    existing: existing.optional().describe('An external Ceph cluster to use instead of deploying one.'),
   },
   onTrial: { metrics: [true] },
   profiles: [

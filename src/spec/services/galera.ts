@@ -13,7 +13,7 @@ export default service({
     gcache: value.size
       .optional()
       .describe(
-        'Writes kept for members that were away: as long as they fit, a member comes back without a full copy.',
+        'Size of the write-set cache. A node whose missed writes fit in it rejoins by IST instead of a full SST.',
       ),
   },
   profiles: [

@@ -7,7 +7,9 @@ const MANUAL = 'https://docs.haproxy.org/3.0/management.html';
 export default service({
   title: 'HAProxy',
   files: ['haproxy.cfg'],
-  options: { maxConnections: value.connections.optional().describe('Connections a balancer takes at a time.') },
+  options: {
+    maxConnections: value.connections.optional().describe('Maximum concurrent connections per load balancer.'),
+  },
   profiles: [
     {
       for: 'small',

@@ -5,11 +5,11 @@ import { service } from './service.ts';
 export default service({
   title: 'Instance high availability',
   options: {
-    atOnce: value.count.optional().describe('Instances of a lost host that are started at a time; 5 unless given.'),
+    atOnce: value.count.optional().describe('Concurrent evacuations from a failed host; 5 unless given.'),
     rebuild: value.flag
       .optional()
       .describe(
-        'true: instances whose disk was on the lost host are made anew from their image, with nothing of their data; else they wait for their host.',
+        'true: instances with a local disk on the failed host are rebuilt from their image and lose their data; otherwise they wait for their host.',
       ),
   },
 });

@@ -13,26 +13,26 @@ const mail = z
     to: z
       .array(mailAddress)
       .min(1)
-      .describe('Who gets a mail.')
+      .describe('Recipients.')
       .meta({ title: 'a list of mail addresses', examples: ['[ops@example.org]'] }),
     server: z
       .string()
       .regex(/^(?:[A-Za-z0-9.-]+|\[[0-9A-Fa-f:]+\]):\d{1,5}$/)
-      .describe('The mail server that takes it; with port 465 encrypted from the start, with others by STARTTLS.')
+      .describe('SMTP server. Port 465 uses implicit TLS, other ports STARTTLS.')
       .meta({ title: 'a mail server with its port', examples: ['mail.example.org:587'] }),
-    from: mailAddress.optional().describe('Its sender; the first of `to` unless given.'),
+    from: mailAddress.optional().describe('Sender address; the first of `to` unless given.'),
     user: z
       .string()
       .min(1)
       .max(255)
       .optional()
-      .describe('Who logs in to the mail server, where it wants that.')
+      .describe('SMTP user, if the server requires authentication.')
       .meta({ title: 'a user name', examples: ['alerts'] }),
     password: value.path
       .optional()
-      .describe('File with the password of `user`, so that it does not stand here.')
+      .describe('File with the password of `user`.')
       .meta({ title: 'the path of a file, relative to this one', examples: ['mail.password'] }),
-    tls: value.flag.optional().describe('false: the server cannot encrypt. Only where nobody else listens.'),
+    tls: value.flag.optional().describe('false: send without TLS. Use only on a trusted network.'),
   })
   .meta({ title: 'who gets mail, and by which server', examples: ['{ to: [ops@example.org], server: "mail.example.org:587" }'] }); // prettier-ignore
 
@@ -43,14 +43,14 @@ export default service({
     disk: value.size
       .optional()
       .describe(
-        'Room for measurements on each of its hosts, 8G unless given. They are kept for 30 days, or for as long as they fit.',
+        'Disk space for metrics on each monitoring host, 8G unless given. They are kept for 30 days, or for as long as they fit.',
       ),
     mail: mail.optional().describe('Alerts by mail.'),
     webhook: value.url.optional().describe('URL that gets every alert as JSON, in the format of Alertmanager.'),
     heartbeat: value.url
       .optional()
       .describe(
-        'URL outside of the cluster that is called every minute, and raises the alarm when it hears nothing: a service like healthchecks.io. Nobody inside can tell that all is dark.',
+        'External heartbeat URL, called every minute. A service such as healthchecks.io alerts when the calls stop, which detects a total outage.',
       ),
   },
 });

@@ -46,7 +46,9 @@ export default service({
       .describe(
         'netdev: Open vSwitch forwards in a process, for kernels without its module; tunnels need a network of their own.',
       ),
-    dvr: value.flag.optional().describe('Floating addresses on the compute hosts instead of the network hosts.'),
+    dvr: value.flag
+      .optional()
+      .describe('Distributed routing: floating IPs on the compute hosts instead of the network hosts.'),
   },
   profiles: [
     ...WORKERS,

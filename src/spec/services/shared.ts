@@ -6,12 +6,12 @@ import type { Setting } from './service.ts';
 export const mode = z
   .enum(['active-active', 'active-standby', 'single'])
   .optional()
-  .describe('How many of its processes serve at a time, and whether another one takes over.');
+  .describe('Redundancy mode of the service.');
 
 /** One number for all parts of a service, so that the sum of their database connections is known beforehand. */
 export const workers = value.count
   .optional()
-  .describe('Processes of each of its parts per host; 4 unless given. More use more cores and more memory.');
+  .describe('Worker processes per daemon and host; 4 unless given. More use more cores and more memory.');
 
 /** Nova computes usage reports from deleted rows: a report on the past year stays complete. */
 export const PURGE_AFTER_DAYS = 400;

@@ -62,7 +62,7 @@ export function answersOf(servers: readonly SeenServer[]): SeenAnswers {
       ...unevenMemory(servers),
       ...otherCards(servers, own, management?.card),
       ...(free === undefined ? ['no network card without an address is free on all of them: instances are not reached from outside until there is one'] : []),
-      ...servers.filter(({ board }) => board).map(({ name }) => `${name} has a board: with its address, bmc: { kind: ipmi, address: … } lets hastack switch its power`),
+      ...servers.filter(({ board }) => board).map(({ name }) => `${name} has a BMC: with its address, bmc: { kind: ipmi, address: … } lets hastack switch its power`),
       ...(disks === 'file' ? [`no empty disk on each of the first ${plural(Math.min(ENOUGH, servers.length), 'server')}: images and volumes go into a file`] : []),
     ],
   };

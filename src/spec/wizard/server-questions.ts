@@ -62,7 +62,7 @@ export const layout: Question = {
 
 const LAYOUT_HINTS: Readonly<Record<Layout, string>> = {
   'instances-apart': 'busy instances do not slow the cloud itself',
-  together: 'more room for instances, which share memory and processors with the cloud',
+  together: 'more capacity for instances, which share memory and processors with the cloud',
   'storage-apart': 'for much data: its servers do nothing else',
 };
 
@@ -126,7 +126,9 @@ function mayUseExisting(given: Given): boolean {
 }
 
 function copiesText(given: Given): string {
-  return countOf(given) < ENOUGH ? 'Ceph keeps it, one copy' : `Ceph keeps it, ${ENOUGH} copies on different servers`;
+  return countOf(given) < ENOUGH
+    ? 'Ceph keeps it, one replica'
+    : `Ceph keeps it, ${ENOUGH} replicas on different servers`;
 }
 
 export const cluster: Question = {

@@ -106,7 +106,7 @@ function services(given: Given): string {
   # lets several servers look after one volume
   etcd: true`;
   }
-  const copies = several ? `${ENOUGH} copies on different servers` : 'one copy';
+  const copies = several ? `${ENOUGH} replicas on different servers` : 'one replica';
   const where = given.disks === 'file' ? 'in a file of this size' : 'on empty disks only';
   return `services:
   # keeps images and the disks of instances: ${copies}, ${where}

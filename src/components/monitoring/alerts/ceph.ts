@@ -20,9 +20,9 @@ const REPORTED: readonly Alert[] = [
     severity: 'critical',
     expr: 'max(ceph_health_status) == 2',
     lasts: '30s',
-    summary: 'Ceph reports an error',
+    summary: 'Ceph reports HEALTH_ERR',
     users: 'Disks of instances may hang.',
-    remedy: 'hastack recover. ceph health detail on a host of the monitors says what is wrong.',
+    remedy: 'hastack recover. ceph health detail on a monitor host says what is wrong.',
     firedBy: 'lab shell ctl1 -- ceph osd set-full-ratio 0.001',
   },
   {
@@ -32,8 +32,8 @@ const REPORTED: readonly Alert[] = [
     // A restart takes a few seconds.
     lasts: '15s',
     summary: '{{ $labels.ceph_daemon }} of Ceph on {{ $labels.host }} is down',
-    users: 'Nothing: there are copies. Writing may be slower.',
-    remedy: 'hastack recover starts it again. Is its disk broken? docs/guide/recovery.md says how it is given up.',
+    users: 'No impact while other replicas exist. Writes may be slower.',
+    remedy: 'hastack recover starts it again. To remove an OSD whose disk has failed, see docs/guide/recovery.md.',
     firedBy: 'lab shell ctl3 -- systemctl stop ceph-osd.target',
   },
   {
@@ -42,9 +42,9 @@ const REPORTED: readonly Alert[] = [
     // A host that is worked on is to be back soon: Ceph was told to wait for it.
     expr: `${says('PG_DEGRADED')} unless ${says('OSD_FLAGS')}`,
     lasts: '30s',
-    summary: 'some data in Ceph has fewer copies than it should',
-    users: 'Nothing yet. Until all is copied again, another lost disk may take data with it.',
-    remedy: 'hastack status shows how far it is. Remove no disk and switch off no host before it has ended.',
+    summary: 'Ceph is degraded: some placement groups lack replicas',
+    users: 'No impact yet. Until recovery ends, another disk failure may lose data.',
+    remedy: 'hastack status shows the progress. Do not remove a disk or power off a host until recovery ends.',
     firedBy: 'lab shell ctl3 -- systemctl stop ceph-osd.target',
   },
   {
@@ -52,10 +52,10 @@ const REPORTED: readonly Alert[] = [
     severity: 'critical',
     expr: says('OSD_NEARFULL'),
     lasts: '1m',
-    summary: 'a disk of Ceph is nearly full',
-    users: 'Nothing yet. When one is full, all instances wait for their disks.',
+    summary: 'a Ceph OSD is nearly full',
+    users: 'No impact yet. A full OSD blocks the writes of all instances.',
     remedy:
-      'Delete volumes and images that nobody needs, or add disks and run hastack apply. ceph osd df on a host of the monitors says which are full.',
+      'Delete volumes and images that nobody needs, or add disks and run hastack apply. ceph osd df on a monitor host says which are full.',
     firedBy: 'lab shell ctl1 -- ceph osd set-nearfull-ratio 0.001',
   },
 ];
@@ -70,7 +70,7 @@ function withoutMajority(hosts: readonly string[]): Alert {
     severity: 'critical',
     expr: `(sum(${running} or ${unknown}) or vector(0)) < ${Math.floor(hosts.length / 2) + 1}`,
     lasts: '15s',
-    summary: 'only {{ $value }} monitors of Ceph run, and it needs the majority',
+    summary: 'only {{ $value }} Ceph monitors are running, too few for quorum',
     users: 'Disks of instances hang, or soon will.',
     remedy: 'hastack recover starts them again.',
     firedBy: 'lab shell ctl1 -- systemctl stop ceph-mon@ctl1, on all hosts of the monitors but one',

@@ -16,8 +16,8 @@ const ANY: readonly Alert[] = [
     expr: 'mysql_up == 0',
     lasts: '30s',
     summary: 'MariaDB on {{ $labels.host }} does not answer',
-    users: 'Nothing, as long as the others go on.',
-    remedy: 'hastack recover brings it back with the data of the others.',
+    users: 'No impact while the other database nodes have quorum.',
+    remedy: 'hastack recover rejoins the node to the cluster.',
     firedBy: 'lab shell ctl3 -- systemctl stop mariadb',
   },
   {
@@ -25,9 +25,9 @@ const ANY: readonly Alert[] = [
     severity: 'critical',
     expr: `max(${STATUS}_wsrep_cluster_status) == 0`,
     lasts: '15s',
-    summary: 'no member of the database has a majority: nothing can be read or written',
-    users: 'Nobody can log in, and nothing can be changed. Instances go on.',
-    remedy: 'hastack recover finds the newest copy and starts from it.',
+    summary: 'Galera has lost quorum (non-Primary): reads and writes fail',
+    users: 'Nobody can log in, and nothing can be changed. Instances keep running.',
+    remedy: 'hastack recover bootstraps Galera from the most advanced node.',
     firedBy: 'lab power off ctl2, and ctl3',
   },
   {
@@ -35,9 +35,10 @@ const ANY: readonly Alert[] = [
     severity: 'warning',
     expr: `rate(${STATUS}_wsrep_flow_control_paused_ns[1m]) / 1e9 > 0.1`,
     lasts: '15s',
-    summary: 'the database waits {{ $value | humanizePercentage }} of the time for a slow member',
-    users: 'Whatever changes something is slow.',
-    remedy: 'hastack status and the load of the hosts say which member is slow: a full or failing disk, as a rule.',
+    summary: 'Galera flow control pauses writes {{ $value | humanizePercentage }} of the time',
+    users: 'API calls that write are slow.',
+    remedy:
+      'hastack status and the load of the hosts show which node is slow. The usual cause is a full or failing disk.',
     firedBy: 'lab shell ctl3 -- mariadb -e "LOCK TABLES a_table WRITE; SELECT SLEEP(120)", while ctl1 writes to it',
   },
   {
@@ -45,9 +46,10 @@ const ANY: readonly Alert[] = [
     severity: 'critical',
     expr: `${STATUS}_threads_connected / mysql_global_variables_max_connections > 0.8`,
     lasts: '15s',
-    summary: '{{ $value | humanizePercentage }} of the connections to MariaDB on {{ $labels.host }} are taken',
-    users: 'Nothing yet. When all are taken, requests fail.',
-    remedy: 'hastack doctor says who holds them. More: config: { my.cnf: { mariadbd: { max_connections: 4000 } } }.',
+    summary: '{{ $value | humanizePercentage }} of the connections to MariaDB on {{ $labels.host }} are in use',
+    users: 'No impact yet. At max_connections, requests fail.',
+    remedy:
+      'hastack doctor says who holds them. To raise the limit: config: { my.cnf: { mariadbd: { max_connections: 4000 } } }.',
     firedBy: 'lab shell ctl3 -- mariadb -e "SET GLOBAL max_connections = 10"',
   },
 ];
@@ -57,8 +59,8 @@ const LAST_MEMBER: Alert = {
   severity: 'critical',
   expr: `max(${STATUS}_wsrep_cluster_size) == 1 and max(${STATUS}_wsrep_cluster_status) == 1`,
   lasts: '30s',
-  summary: 'one member of the database is left',
-  users: 'Nothing yet. The next failure stops the cloud.',
+  summary: 'only one Galera node is left',
+  users: 'No impact yet. The next failure stops the cloud.',
   remedy: 'hastack recover brings the others back.',
   firedBy: 'lab shell ctl2 -- systemctl stop mariadb, then on ctl3',
 };

@@ -14,8 +14,8 @@ const ALWAYS: readonly Alert[] = [
     expr: 'max by (host) (up) == 0',
     lasts: '15s',
     summary: '{{ $labels.host }} does not answer',
-    users: 'Instances on it are down. The rest goes on, if the other hosts are well.',
-    remedy: 'hastack status says what is left. hastack host power on {{ $labels.host }} switches it on.',
+    users: 'Instances on it are down. Its services fail over if the other hosts are healthy.',
+    remedy: 'hastack status shows the remaining redundancy. hastack host power on {{ $labels.host }} switches it on.',
     firedBy: 'lab power off ctl3',
   },
   {
@@ -24,9 +24,9 @@ const ALWAYS: readonly Alert[] = [
     expr: 'node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.1 and node_filesystem_readonly == 0',
     lasts: '30s',
     summary: '{{ $labels.mountpoint }} of {{ $labels.host }} has {{ $value | humanizePercentage }} left',
-    users: 'Nothing yet. When it is full, the database of this host stops, and logs end.',
+    users: 'No impact yet. When it is full, the database of this host stops, and logs end.',
     remedy:
-      'hastack ssh {{ $labels.host }}, then du -xh -d 2 {{ $labels.mountpoint }} | sort -h | tail shows what takes the room.',
+      'hastack ssh {{ $labels.host }}, then du -xh -d 2 {{ $labels.mountpoint }} | sort -h | tail shows what uses the space.',
     firedBy: 'lab shell ctl2 -- fill a small file system at /mnt',
   },
   {
@@ -36,8 +36,9 @@ const ALWAYS: readonly Alert[] = [
     expr: `abs(${AHEAD} - scalar(quantile(0.5, ${AHEAD}))) > 1`,
     lasts: '30s',
     summary: 'the clock of {{ $labels.host }} is {{ $value | humanizeDuration }} off that of the others',
-    users: 'Log-ins fail now and then: a token has ended, or is not valid yet.',
-    remedy: 'hastack ssh {{ $labels.host }} -- chronyc tracking says what it follows. hastack apply sets it up anew.',
+    users: 'Logins fail intermittently because tokens appear expired or not yet valid.',
+    remedy:
+      'hastack ssh {{ $labels.host }} -- chronyc tracking shows its time source. hastack apply restores the chrony configuration.',
     firedBy: 'lab shell ctl3 -- date --set="+20 seconds", without chrony, on a twin with a kernel of its own',
   },
   {
@@ -45,9 +46,9 @@ const ALWAYS: readonly Alert[] = [
     severity: 'warning',
     expr: 'rate(node_netstat_Tcp_RetransSegs[1m]) / rate(node_netstat_Tcp_OutSegs[1m]) > 0.05',
     lasts: '30s',
-    summary: '{{ $labels.host }} sends {{ $value | humanizePercentage }} of its packets again',
+    summary: '{{ $labels.host }} retransmits {{ $value | humanizePercentage }} of its TCP segments',
     users: 'Everything is slower, and some requests fail.',
-    remedy: 'hastack check --hosts looks at its links. A cable, a port of the switch or a duplex setting, as a rule.',
+    remedy: 'hastack check --hosts checks its links. Usual causes are a cable, a switch port or a duplex mismatch.',
     firedBy: 'lab loss ctl2 data 20',
   },
   {
@@ -56,7 +57,7 @@ const ALWAYS: readonly Alert[] = [
     expr: 'hastack_unit_active == 0',
     lasts: '1m',
     summary: '{{ $labels.unit }} does not run on {{ $labels.host }}',
-    users: 'Nothing, as long as it runs elsewhere.',
+    users: 'No impact while the service runs on another host.',
     remedy:
       'hastack doctor says why it ended. hastack recover starts what has failed, hastack apply what somebody stopped.',
     firedBy: 'lab shell ctl3 -- systemctl stop memcached',
@@ -72,8 +73,8 @@ function cables({ cluster }: ClusterContext): Alert {
     expr: `node_network_carrier{device=~"${[...used].toSorted().join('|')}"} == 0`,
     lasts: '15s',
     summary: '{{ $labels.device }} of {{ $labels.host }} has no link',
-    users: 'Nothing, if the others are well: they have taken over what it did.',
-    remedy: 'Look at the cable and the port of the switch. hastack status says what is left.',
+    users: 'No impact if the other hosts are healthy: its services have failed over.',
+    remedy: 'Look at the cable and the port of the switch. hastack status shows the remaining redundancy.',
     firedBy: 'lab cut ctl3 management',
   };
 }

@@ -18,8 +18,8 @@ export const mirror: Alerts = (ctx) => {
       severity: 'critical',
       expr: `max by (host) (${copyOf(one, other)} or ${copyOf(other, one)})`,
       lasts: '30s',
-      summary: 'the mirrored disk of {{ $labels.host }} does not have what is written now',
-      users: 'Nothing yet. If the other server or its disk fails now, the cloud stops.',
+      summary: 'the DRBD replica on {{ $labels.host }} is not UpToDate',
+      users: 'No impact yet. If the other server or its disk fails now, the cloud stops.',
       remedy:
         'hastack status says whether it catches up, has lost its link or its disk. hastack recover says what helps.',
       firedBy: 'lab shell srv2 -- drbdadm detach mirror',

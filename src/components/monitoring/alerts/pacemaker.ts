@@ -10,8 +10,8 @@ export const pacemaker: Alerts = (ctx) =>
           severity: 'critical',
           expr: 'max(ha_cluster_corosync_quorate) == 0',
           lasts: '15s',
-          summary: 'no part of the Pacemaker cluster has a majority',
-          users: 'Nothing that ends is started again, and no instance of a lost host elsewhere.',
+          summary: 'the Pacemaker cluster has lost quorum',
+          users: 'Failed services are not restarted, and instances are not evacuated.',
           remedy: 'hastack status shows the hosts that are missing; hastack host power on HOST.',
           firedBy: 'lab shell ctl2 -- systemctl stop pacemaker corosync, and on ctl3',
         },
@@ -20,10 +20,10 @@ export const pacemaker: Alerts = (ctx) =>
           severity: 'critical',
           expr: 'label_replace(max by (node) (ha_cluster_pacemaker_nodes{status="unclean"}), "host", "$1", "node", "(.*)") == 1',
           lasts: '1m',
-          summary: 'Pacemaker cannot switch {{ $labels.node }} off, which may be half alive',
+          summary: 'Pacemaker cannot fence {{ $labels.node }} (STONITH), which is UNCLEAN',
           users: 'Instances of this host stay off: they might run twice.',
           remedy:
-            'hastack check --hosts asks its board. When the host is off for certain: stonith_admin --confirm {{ $labels.node }} on a controller.',
+            'hastack check --hosts tests its BMC. When the host is off for certain: stonith_admin --confirm {{ $labels.node }} on a controller.',
           firedBy: 'lab power off ctl3, while the resource fence-ctl3 is stopped',
         },
       ];

@@ -29,7 +29,7 @@ export const migrationStep: VerifyStep = {
     const landed = bench.tools.clock.monotonic();
     const after = await untilItAnswers(bench, { index: 0, text: BOOT_ID, seconds: SILENT_SECONDS }, signal);
     const silent = (bench.tools.clock.monotonic() - landed) / 1000;
-    if (after !== before) throw new Error('the instance was started anew on the way');
+    if (after !== before) throw new Error('the instance rebooted during the migration');
     const { volume } = bench.made;
     if (
       volume !== undefined &&

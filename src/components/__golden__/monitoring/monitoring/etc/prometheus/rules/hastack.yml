@@ -12,8 +12,8 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.host }} does not answer"
-          users: Instances on it are down. The rest goes on, if the other hosts are well.
-          remedy: hastack status says what is left. hastack host power on {{ $labels.host }} switches it on.
+          users: Instances on it are down. Its services fail over if the other hosts are healthy.
+          remedy: hastack status shows the remaining redundancy. hastack host power on {{ $labels.host }} switches it on.
           fired_by: lab power off ctl3
       - alert: DiskNearlyFull
         expr: node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.1 and node_filesystem_readonly == 0
@@ -22,8 +22,8 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.mountpoint }} of {{ $labels.host }} has {{ $value | humanizePercentage }} left"
-          users: Nothing yet. When it is full, the database of this host stops, and logs end.
-          remedy: hastack ssh {{ $labels.host }}, then du -xh -d 2 {{ $labels.mountpoint }} | sort -h | tail shows what takes the room.
+          users: No impact yet. When it is full, the database of this host stops, and logs end.
+          remedy: hastack ssh {{ $labels.host }}, then du -xh -d 2 {{ $labels.mountpoint }} | sort -h | tail shows what uses the space.
           fired_by: lab shell ctl2 -- fill a small file system at /mnt
       - alert: ClockApart
         expr: abs((node_time_seconds - timestamp(node_time_seconds)) - scalar(quantile(0.5, (node_time_seconds - timestamp(node_time_seconds))))) > 1
@@ -32,8 +32,8 @@ groups:
           severity: critical
         annotations:
           summary: the clock of {{ $labels.host }} is {{ $value | humanizeDuration }} off that of the others
-          users: "Log-ins fail now and then: a token has ended, or is not valid yet."
-          remedy: hastack ssh {{ $labels.host }} -- chronyc tracking says what it follows. hastack apply sets it up anew.
+          users: Logins fail intermittently because tokens appear expired or not yet valid.
+          remedy: hastack ssh {{ $labels.host }} -- chronyc tracking shows its time source. hastack apply restores the chrony configuration.
           fired_by: lab shell ctl3 -- date --set="+20 seconds", without chrony, on a twin with a kernel of its own
       - alert: PacketsLost
         expr: rate(node_netstat_Tcp_RetransSegs[1m]) / rate(node_netstat_Tcp_OutSegs[1m]) > 0.05
@@ -41,9 +41,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.host }} sends {{ $value | humanizePercentage }} of its packets again"
+          summary: "{{ $labels.host }} retransmits {{ $value | humanizePercentage }} of its TCP segments"
           users: Everything is slower, and some requests fail.
-          remedy: hastack check --hosts looks at its links. A cable, a port of the switch or a duplex setting, as a rule.
+          remedy: hastack check --hosts checks its links. Usual causes are a cable, a switch port or a duplex mismatch.
           fired_by: lab loss ctl2 data 20
       - alert: ServiceStopped
         expr: hastack_unit_active == 0
@@ -52,7 +52,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.unit }} does not run on {{ $labels.host }}"
-          users: Nothing, as long as it runs elsewhere.
+          users: No impact while the service runs on another host.
           remedy: hastack doctor says why it ended. hastack recover starts what has failed, hastack apply what somebody stopped.
           fired_by: lab shell ctl3 -- systemctl stop memcached
       - alert: CableOut
@@ -62,8 +62,8 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.device }} of {{ $labels.host }} has no link"
-          users: "Nothing, if the others are well: they have taken over what it did."
-          remedy: Look at the cable and the port of the switch. hastack status says what is left.
+          users: "No impact if the other hosts are healthy: its services have failed over."
+          remedy: Look at the cable and the port of the switch. hastack status shows the remaining redundancy.
           fired_by: lab cut ctl3 management
       - alert: AddressGone
         expr: absent(node_network_address_info{address="10.10.1.10"}) or absent(node_network_address_info{address="10.10.10.10"})
@@ -71,9 +71,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: no host holds the address {{ $labels.address }}
-          users: Whoever comes by this address gets no answer.
-          remedy: hastack recover gives it to a host again.
+          summary: no host holds the VIP {{ $labels.address }}
+          users: The services behind this VIP are unreachable.
+          remedy: hastack recover restores the VIP.
           fired_by: lab shell ctl1 -- systemctl stop keepalived, on every controller
       - alert: AddressTwice
         expr: count by (address) (count by (address, host) (timestamp(node_network_address_info{address=~"10\\.10\\.1\\.10|10\\.10\\.10\\.10"}) == on (host) group_left () timestamp(up{job="node"}))) > 1
@@ -81,9 +81,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value }} hosts hold the address {{ $labels.address }}"
-          users: Connections break now and then, depending on which of them answers.
-          remedy: hastack recover takes it from all but one.
+          summary: "{{ $value }} hosts hold the VIP {{ $labels.address }}"
+          users: Connections to the VIP break intermittently.
+          remedy: hastack recover removes the VIP from all hosts but one.
           fired_by: lab shell ctl2 -- ip address add VIP/32 dev lo, and on ctl3
       - alert: BalancerStopped
         expr: up{job="haproxy"} == 0
@@ -92,7 +92,7 @@ groups:
           severity: critical
         annotations:
           summary: HAProxy on {{ $labels.host }} does not answer
-          users: "Nothing: its addresses are on another host. With the last balancer the whole cloud is gone."
+          users: No impact while its VIPs fail over to another host. Without any load balancer, all APIs are down.
           remedy: hastack recover starts it again.
           fired_by: lab shell ctl3 -- systemctl stop haproxy
       - alert: ServerOut
@@ -101,8 +101,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.proxy }} on {{ $labels.server }} gets no requests: it does not answer"
-          users: "Nothing: the others answer."
+          summary: "{{ $labels.proxy }} on {{ $labels.server }} is down in HAProxy: its health check fails"
+          users: "No impact: the other backend servers take the requests."
           remedy: hastack recover restarts what hangs, and hastack doctor says why.
           fired_by: lab shell ctl3 -- systemctl stop keystone
       - alert: LastServer
@@ -112,7 +112,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.proxy }} has one server left"
-          users: Nothing yet. The next failure takes it down.
+          users: No impact yet. The next failure takes it down.
           remedy: hastack status shows the others, hastack recover brings them back.
           fired_by: lab shell ctl2 -- systemctl stop keystone, and on ctl3
       - alert: NobodyServes
@@ -122,7 +122,7 @@ groups:
           severity: critical
         annotations:
           summary: no server of {{ $labels.proxy }} answers
-          users: All that needs {{ $labels.proxy }} fails.
+          users: Everything that depends on {{ $labels.proxy }} fails.
           remedy: hastack recover
           fired_by: lab shell ctl1 -- systemctl stop keystone, on every controller
       - alert: RequestsFail
@@ -132,7 +132,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.proxy }} fail"
-          users: They get errors (500 to 504).
+          users: API calls fail with HTTP 500 to 504.
           remedy: hastack doctor reads the logs of all hosts and names the cause.
           fired_by: lab shell ctl1 -- lock the account of Keystone in the database, while somebody logs in
       - alert: RequestsWait
@@ -141,9 +141,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} requests wait until a server of {{ $labels.proxy }} has time for them"
-          users: It is slow.
-          remedy: "hastack status shows which servers are out. If none is, it needs more workers: services: { NAME: { workers: 8 } }."
+          summary: "{{ $value }} requests to {{ $labels.proxy }} are queued in HAProxy"
+          users: Responses are slow.
+          remedy: "hastack status shows which backend servers are down. If none is, add workers: services: { NAME: { workers: 8 } }."
           fired_by: lab shell ctl1 -- curl --parallel --parallel-max 200, to Keystone
       - alert: DatabaseStopped
         expr: mysql_up == 0
@@ -152,8 +152,8 @@ groups:
           severity: warning
         annotations:
           summary: MariaDB on {{ $labels.host }} does not answer
-          users: Nothing, as long as the others go on.
-          remedy: hastack recover brings it back with the data of the others.
+          users: No impact while the other database nodes have quorum.
+          remedy: hastack recover rejoins the node to the cluster.
           fired_by: lab shell ctl3 -- systemctl stop mariadb
       - alert: DatabaseRefuses
         expr: max(mysql_global_status_wsrep_cluster_status) == 0
@@ -161,9 +161,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "no member of the database has a majority: nothing can be read or written"
-          users: Nobody can log in, and nothing can be changed. Instances go on.
-          remedy: hastack recover finds the newest copy and starts from it.
+          summary: "Galera has lost quorum (non-Primary): reads and writes fail"
+          users: Nobody can log in, and nothing can be changed. Instances keep running.
+          remedy: hastack recover bootstraps Galera from the most advanced node.
           fired_by: lab power off ctl2, and ctl3
       - alert: DatabaseHeldUp
         expr: rate(mysql_global_status_wsrep_flow_control_paused_ns[1m]) / 1e9 > 0.1
@@ -171,9 +171,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: the database waits {{ $value | humanizePercentage }} of the time for a slow member
-          users: Whatever changes something is slow.
-          remedy: "hastack status and the load of the hosts say which member is slow: a full or failing disk, as a rule."
+          summary: Galera flow control pauses writes {{ $value | humanizePercentage }} of the time
+          users: API calls that write are slow.
+          remedy: hastack status and the load of the hosts show which node is slow. The usual cause is a full or failing disk.
           fired_by: lab shell ctl3 -- mariadb -e "LOCK TABLES a_table WRITE; SELECT SLEEP(120)", while ctl1 writes to it
       - alert: DatabaseConnections
         expr: mysql_global_status_threads_connected / mysql_global_variables_max_connections > 0.8
@@ -181,9 +181,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the connections to MariaDB on {{ $labels.host }} are taken"
-          users: Nothing yet. When all are taken, requests fail.
-          remedy: "hastack doctor says who holds them. More: config: { my.cnf: { mariadbd: { max_connections: 4000 } } }."
+          summary: "{{ $value | humanizePercentage }} of the connections to MariaDB on {{ $labels.host }} are in use"
+          users: No impact yet. At max_connections, requests fail.
+          remedy: "hastack doctor says who holds them. To raise the limit: config: { my.cnf: { mariadbd: { max_connections: 4000 } } }."
           fired_by: lab shell ctl3 -- mariadb -e "SET GLOBAL max_connections = 10"
       - alert: DatabaseLastMember
         expr: max(mysql_global_status_wsrep_cluster_size) == 1 and max(mysql_global_status_wsrep_cluster_status) == 1
@@ -191,8 +191,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: one member of the database is left
-          users: Nothing yet. The next failure stops the cloud.
+          summary: only one Galera node is left
+          users: No impact yet. The next failure stops the cloud.
           remedy: hastack recover brings the others back.
           fired_by: lab shell ctl2 -- systemctl stop mariadb, then on ctl3
       - alert: MessagingApart
@@ -201,9 +201,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: RabbitMQ on {{ $labels.host }} misses {{ $value }} of the others
-          users: Nothing, as long as most of them see each other. Else new instances and volumes wait.
-          remedy: hastack recover brings members together again.
+          summary: RabbitMQ on {{ $labels.host }} cannot reach {{ $value }} of its peers
+          users: No impact while a majority of nodes is connected. Otherwise new instances and volumes wait.
+          remedy: hastack recover rejoins the partitioned nodes.
           fired_by: lab shell ctl3 -- systemctl stop rabbitmq-server
       - alert: MessagingRefuses
         expr: max by (host) ({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark"}) == 1
@@ -211,9 +211,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: RabbitMQ on {{ $labels.host }} has too little memory or disk and takes no messages
+          summary: RabbitMQ on {{ $labels.host }} has a memory or disk alarm and blocks publishers
           users: New instances, networks and volumes wait.
-          remedy: hastack ssh {{ $labels.host }} -- rabbitmq-diagnostics alarms says which. Then make room.
+          remedy: hastack ssh {{ $labels.host }} -- rabbitmq-diagnostics alarms says which. Then free memory or disk space.
           fired_by: lab shell ctl3 -- rabbitmqctl set_vm_memory_high_watermark 0.001
       - alert: MessagesWait
         expr: sum(rabbitmq_queue_messages_ready) > 1000
@@ -221,7 +221,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} messages wait in RabbitMQ, and nobody takes them"
+          summary: "{{ $value }} messages in RabbitMQ are waiting for a consumer"
           users: Tasks take long or never end.
           remedy: hastack status says which service does not run. hastack recover restarts it.
           fired_by: lab shell ctl1 -- publish 2000 messages that nobody takes
@@ -231,9 +231,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: the certificate {{ $labels.file }} on {{ $labels.host }} ends in {{ $value | humanize }} days
-          users: Nothing yet. When it has ended, they are refused.
-          remedy: "hastack rotate renews it while everything runs. One that you brought yourself: put the new one in its place, then hastack apply."
+          summary: the certificate {{ $labels.file }} on {{ $labels.host }} expires in {{ $value | humanize }} days
+          users: No impact yet. Once it expires, TLS connections fail.
+          remedy: hastack rotate renews it without downtime. If it is your own certificate, replace the file and run hastack apply.
           fired_by: lab shell ctl3 -- put a certificate for two days into /etc/hastack/tls
       - alert: BackupOld
         expr: time() - (max(hastack_done_seconds{what="backup"}) or min(hastack_done_seconds{what="watched"})) > 93600
@@ -242,7 +242,7 @@ groups:
           severity: warning
         annotations:
           summary: the last backup is {{ $value | humanizeDuration }} old
-          users: Nothing. What was changed since would be lost with the database.
+          users: No impact. If the database is lost, so are all changes since that backup.
           remedy: hastack backup --to /srv/backups, from cron.
           fired_by: lab shell ctl1 -- touch -d "1 year ago" /var/lib/hastack/done/*, on every controller
       - alert: RestoreUnproven
@@ -251,8 +251,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: for {{ $value | humanizeDuration }} no backup has been proven to be of use
-          users: Nothing. A backup that cannot be restored is found out when it is needed.
+          summary: no restore has been tested for {{ $value | humanizeDuration }}
+          users: No impact. A broken backup would go unnoticed until it is needed.
           remedy: hastack backup --verify restores one beside the database and compares it.
           fired_by: lab shell ctl1 -- touch -d "1 year ago" /var/lib/hastack/done/*, on every controller
       - alert: DrillOld
@@ -262,7 +262,7 @@ groups:
           severity: warning
         annotations:
           summary: the last drill was {{ $value | humanizeDuration }} ago
-          users: Nothing. What was changed since may have taken away what made the cluster survive a failure.
+          users: No impact. Changes since then may have broken failover.
           remedy: hastack drill
           fired_by: lab shell ctl1 -- touch -d "1 year ago" /var/lib/hastack/done/*, on every controller
       - alert: NotMeasured
@@ -271,8 +271,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: nothing is known of {{ $labels.job }} on {{ $labels.host }}
-          users: Nothing.
+          summary: Prometheus cannot scrape {{ $labels.job }} on {{ $labels.host }}
+          users: No impact.
           remedy: hastack recover starts what has failed, hastack apply what somebody stopped.
           fired_by: lab shell ctl3 -- systemctl stop prometheus-node-exporter
       - alert: MeasuredLongAgo
@@ -281,8 +281,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: services, certificates and backups of {{ $labels.host }} are no longer looked at
-          users: Nothing.
+          summary: the service, certificate and backup metrics of {{ $labels.host }} are stale
+          users: No impact.
           remedy: hastack ssh {{ $labels.host }} -- journalctl -u hastack-collect says why.
           fired_by: lab shell ctl3 -- systemctl stop hastack-collect.timer
       - alert: AlertsUndelivered
@@ -291,9 +291,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: alerts do not get out by {{ $labels.integration }}
-          users: Nothing. You hear of nothing either.
-          remedy: hastack ssh to a controller, then journalctl -u prometheus-alertmanager says why. Who is told stands in the spec under services.monitoring.
+          summary: alerts cannot be delivered by {{ $labels.integration }}
+          users: No impact. You may be missing other alerts.
+          remedy: hastack ssh to a controller, then journalctl -u prometheus-alertmanager says why. Recipients are set in the spec under services.monitoring.
           fired_by: lab cut of the network to the mail server
       - alert: Heartbeat
         expr: vector(1)
