@@ -12,9 +12,11 @@ export function escapeMarkup(text: string): string {
     .replaceAll('"', '&quot;');
 }
 
-/** A sentence with its `code`. */
+/** A sentence with its `code`, and the warning before a destructive step (model/remedy.ts). */
 export function proseMarkup(text: string): string {
-  return escapeMarkup(text).replaceAll(/`([^`]+)`/g, '<code>$1</code>');
+  return escapeMarkup(text)
+    .replaceAll(/`([^`]+)`/g, '<code>$1</code>')
+    .replaceAll(/\[DESTRUCTIVE: [^\]]+\]/g, '<strong class="destructive">$&</strong>');
 }
 
 /** A paragraph that begins with what it answers. */
@@ -98,7 +100,7 @@ const FINDINGS_STYLE = `
 .file>h2{margin-top:1rem}.file article{background:var(--card);border:1px solid var(--line);border-left-width:5px;border-radius:14px;padding:1.1rem 1.25rem;overflow-wrap:anywhere;display:grid;gap:.55rem;grid-template-columns:minmax(0,1fr)}
 .file :is(ul,ol){padding-left:1.2rem;display:grid;gap:.2rem}.file ul{list-style:disc}.file ol{list-style:decimal}.file small{color:var(--soft)}
 article.critical{border-left-color:var(--bad)}article.warning{border-left-color:var(--mind)}article.info{border-left-color:var(--blue)}
-.critical .severity{color:var(--bad)}.warning .severity{color:var(--mind)}.info .severity{color:var(--blue)}
+.destructive,.critical .severity{color:var(--bad)}.warning .severity{color:var(--mind)}.info .severity{color:var(--blue)}
 article code{background:var(--mute-bg);border-radius:4px;padding:.05rem .3rem}article pre code{background:none;padding:0}
 `;
 

@@ -40,8 +40,8 @@ export function htmlText(report: DoctorReport, options: Pick<TextOptions, 'zone'
   const verdict = health === undefined ? '' : `${liveVerdict(health)} `;
   return findingsPage('What went wrong', `hastack doctor: ${verdict}${summary(report, options)}`, [
     ...(health === undefined ? [] : liveHtml(health)),
-    headedList('Not decided, because these logs do not tell', undecided, MOST_UNDECIDED),
     ...report.incidents.map((incident) => incidentHtml(incident, report, told)),
+    headedList('Not decided, because these logs do not tell', undecided, MOST_UNDECIDED),
     headedList(CONFIGURATION, configuration, MOST_CONFIGURATION),
     ...report.alike.map((episode) => remarkHtml(GUESS, episode)),
     headedList('Errors that no signature explains', unexplained, MOST_UNEXPLAINED),
