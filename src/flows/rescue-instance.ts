@@ -37,7 +37,9 @@ export async function rescueInstanceFlow(input: RunInput, wanted: string, flavor
         signal,
         tell: (message: string) => emit({ event: 'note', message }),
       };
-      await revokeAbandonedRoles(place);
+      await revokeAbandonedRoles(place).catch((error: unknown) =>
+        place.tell(`a temporary role from an interrupted run was not revoked: ${errorText(error)}`),
+      );
       return await rescueInstance(place, await findInstance(admin, wanted, signal));
     } catch (error) {
       if (error instanceof HastackError || signal?.aborted === true) throw error;

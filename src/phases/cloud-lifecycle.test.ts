@@ -380,6 +380,8 @@ projects: { p: { networks: { lan: { cidr: 10.2.0.0/24 } }, instances: { ${instan
   const metadata = { hastack_name: 'vm', hastack_retired: '2027-01-01T00:00:00Z' };
   Object.assign(row('servers', 'vm'), { metadata, status: 'VERIFY_RESIZE' });
   expect(await plan(spec(''))).toEqual(['disable instance p/vm']);
+  Object.assign(row('servers', 'vm'), { status: 'ERROR', 'OS-EXT-STS:power_state': 1 });
+  expect(await plan(spec(''))).toEqual(['disable instance p/vm']);
   Object.assign(row('servers', 'vm'), { status: 'SHUTOFF' });
   expect(await plan(spec(''))).toEqual(['delete instance p/vm']);
 });

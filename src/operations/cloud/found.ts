@@ -116,6 +116,12 @@ function imageFields(image: RawImage): Fields {
 
 /** In every other state, such as REBOOT, MIGRATING or VERIFY_RESIZE, somebody may be using the guest. */
 const NOT_RUNNING = new Set(['SHUTOFF', 'PAUSED', 'SUSPENDED', 'SHELVED', 'SHELVED_OFFLOADED', 'ERROR']);
+const POWER_RUNNING = 1;
+
+/** A failed live migration sets ERROR and leaves the guest running. */
+export function runsInError(instance: RawInstance): boolean {
+  return instance.status === 'ERROR' && instance['OS-EXT-STS:power_state'] === POWER_RUNNING;
+}
 
 function instances({ raw, mark }: FoundInput, names: Names): readonly FoundObject[] {
   return raw.instances.flatMap((item) => {
@@ -123,7 +129,7 @@ function instances({ raw, mark }: FoundInput, names: Names): readonly FoundObjec
     if (project === undefined) return [];
     const notes = notesInMetadata(mark, item);
     const made = notes !== undefined;
-    const fields = { started: !made || hasStarted(item), enabled: !NOT_RUNNING.has(item.status) };
+    const fields = { started: !made || hasStarted(item), enabled: !NOT_RUNNING.has(item.status) || runsInError(item) };
     // One that was rescued from it has its metadata, and stands in for it.
     const key = `${project}/${keyOf(item.metadata?.[NAMED] ?? item.name)}`;
     return [{ kind: 'instance' as const, key, id: item.id, made, notes, fields }];

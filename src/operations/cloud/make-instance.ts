@@ -5,7 +5,7 @@ import { keyOf, objectName, outerKey, ownName } from '../../model/cloud-objects.
 import type { WantedObject } from '../../model/cloud-objects.ts';
 import { isStatus } from '../../openstack/api-error.ts';
 import { errorText } from '../verify/error-text.ts';
-import { hasStarted } from './found.ts';
+import { hasStarted, runsInError } from './found.ts';
 import { NAMED } from './mark.ts';
 import { propertiesIn, removeMarked, send, textIn, textsIn } from './maker.ts';
 import type { Maker, Making } from './maker.ts';
@@ -39,12 +39,14 @@ export const instanceMaker: Maker = {
 
 /** An instance in any other state than running or stopped is left as it is. */
 export async function setPower(making: Making, id: string, power: 'on' | 'off'): Promise<void> {
-  const [from, action] = power === 'on' ? ['SHUTOFF', 'os-start'] : ['ACTIVE', 'os-stop'];
+  const action = power === 'on' ? 'os-start' : 'os-stop';
+  const needsAction = (instance: RawInstance): boolean =>
+    power === 'on' ? instance.status === 'SHUTOFF' : instance.status === 'ACTIVE' || runsInError(instance);
   const { server } = await send<{ readonly server: RawInstance }>(making, `compute GET /servers/${id}`);
-  if (server.status !== from) return;
+  if (!needsAction(server)) return;
   if (server['OS-EXT-STS:task_state'] !== `powering-${power}`)
     await send(making, `compute POST /servers/${id}/action`, { [action]: null });
-  await watch(making, id, { what: `the instance ${id} to power ${power}`, until: ({ status }) => status !== from });
+  await watch(making, id, { what: `the instance ${id} to power ${power}`, until: (seen) => !needsAction(seen) });
 }
 
 function serverBody({ ids, mark }: Making, object: WantedObject): unknown {

@@ -108,6 +108,7 @@ export interface RawInstance extends Named {
   readonly metadata?: Readonly<Record<string, string>>;
   readonly fault?: { readonly message: string };
   readonly 'OS-EXT-STS:task_state'?: string | null;
+  readonly 'OS-EXT-STS:power_state'?: number;
   readonly 'OS-SRV-USG:launched_at'?: string | null;
 }
 export type Limits = Readonly<Record<string, number>>;
