@@ -68,8 +68,14 @@ describe('three servers in use', { timeout: 60 * MINUTES }, () => {
 
   it('a course grows and keeps its students', async () => growCourse(cloud));
   it('a course ends and only its students are removed', async () => endCourse(cloud));
-  it('rotate succeeds', async () => {
+  it('rotate makes libvirtd serve a new certificate', async () => {
+    const script = 'openssl s_client -connect 10.10.1.13:16514 </dev/null 2>/dev/null | openssl x509 -noout -serial';
+    const serial = async (): Promise<string> => (await consoleRun(await cloud.lab(), 'srv3', script)).stdout;
+    const before = await serial();
     await cloud.hastack('rotate --yes');
+    const after = await serial();
+    expect([before, after]).toEqual([expect.stringMatching(/^serial=/), expect.stringMatching(/^serial=/)]);
+    expect(after).not.toBe(before);
   });
   it('backup can be restored', async () => {
     await cloud.hastack('backup --verify');

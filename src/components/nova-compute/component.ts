@@ -25,6 +25,7 @@ import {
   cephKeys,
   libvirtFiles,
   libvirtUnits,
+  reloadTlsScript,
 } from './libvirt.ts';
 import { MIGRATION_SSH_PORT, MIGRATION_SSH_SECRETS, migrationSsh } from './migration-ssh.ts';
 import { tapsStayOn } from './taps.ts';
@@ -64,7 +65,7 @@ export default component({
       owner: 'root',
       group: 'root',
       uses: ['internal'],
-      takenUpBy: { unit: 'libvirtd', command: 'virt-admin server-update-tls libvirtd' },
+      takenUpBy: { unit: 'libvirtd', command: reloadTlsScript() },
     },
     { name: QEMU_CERTIFICATE, owner: 'root', group: 'libvirt-qemu', uses: ['internal'] },
   ],

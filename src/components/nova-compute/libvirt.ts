@@ -42,6 +42,17 @@ export function libvirtFiles(ctx: HostContext): readonly Resource[] {
   ];
 }
 
+/**
+ * On a reload libvirtd ignores cert_file and key_file, and reads its default paths. The script links them itself:
+ * certificates are renewed before this component's resources are applied, also on hosts of an earlier release.
+ */
+export function reloadTlsScript(): string {
+  const { key, certificate } = tlsFiles(LIBVIRT_CERTIFICATE);
+  return sh`ln -sfn ${certificate} /etc/pki/libvirt/servercert.pem
+ln -sfn ${key} /etc/pki/libvirt/private/serverkey.pem
+virt-admin server-update-tls libvirtd`;
+}
+
 function libvirtdConf(ctx: HostContext): ConfigTree {
   const { key, certificate, ca } = tlsFiles(LIBVIRT_CERTIFICATE);
   return {
