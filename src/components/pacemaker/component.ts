@@ -19,7 +19,7 @@ import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
 import { hasMirror, mirroredUnits } from '../shared/mirror.ts';
-import { mirrorMarkup, unitMarkup } from '../shared/mirror-cib.ts';
+import { addressesFirst, mirrorMarkup, unitMarkup } from '../shared/mirror-cib.ts';
 import { witnessOf } from '../shared/witness.ts';
 import { hostLeaves, hostReturns } from './absence.ts';
 import { COROSYNC_CONF, COROSYNC_PORT, corosyncConf, linkUses } from './corosync.ts';
@@ -163,7 +163,9 @@ function told(ctx: ClusterContext, units: readonly ManagedUnit[]): readonly Reso
   const devices = fenceDevices(ctx);
   const watchdogs = watchdogFencing(ctx.cluster, devices.hosts);
   const remotes = remoteNodes(ctx, devices.hosts);
-  const mirrored = hasMirror(ctx.cluster) ? [mirrorMarkup(ctx), ...mirroredUnits(ctx).map(unitMarkup)] : [];
+  const mirrored = hasMirror(ctx.cluster)
+    ? [mirrorMarkup(ctx), ...mirroredUnits(ctx).map(unitMarkup), addressesFirst(mirroredUnits(ctx))]
+    : [];
   return [
     pacemakerConfiguration({
       properties: { ...properties(ctx), ...watchdogs.properties },
