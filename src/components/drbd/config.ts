@@ -13,6 +13,11 @@ import { FENCE_PATH } from './fence-peer.ts';
 export const MIRROR_PORT = 7788;
 export const MIRROR_SECRET = 'drbd/mirror';
 
+/** MiB/s. drbdadm rejects a higher c-max-rate (drbd_limits.h). */
+const MAX_RATE = 4096;
+/** MiB/s. Below c-min-rate a resync or verify never yields to other I/O, so it must be a small part of a hard disk's throughput. */
+const GUARANTEED_RATE = 10;
+
 type Section = Readonly<Record<string, string | number>>;
 
 export function mirrorResource(ctx: HostContext): string {
@@ -59,11 +64,12 @@ export function mirrorResource(ctx: HostContext): string {
   return `${managedHeader('#')}resource ${MIRROR} {\n${volume}${written.join('')}${hosts.join('')}}\n`;
 }
 
-/** Megabytes per second of a copy: most of an idle link, and a tenth of it while there is other work. */
+/** Megabytes per second of a copy: most of an idle link, and at most a tenth of it while there is other work. */
 function copyRates({ networks, uses }: Pick<Cluster, 'networks' | 'uses'>): Section {
   const speed = networks.find(({ name }) => name === uses.replication)?.speed ?? 1000;
-  const share = (part: number): string => `${Math.max(1, Math.round((speed / 8) * part))}M`;
-  return { 'c-max-rate': share(0.7), 'c-min-rate': share(0.1) };
+  const share = (part: number, limit: number): string =>
+    `${Math.min(limit, Math.max(1, Math.round((speed / 8) * part)))}M`;
+  return { 'c-max-rate': share(0.7, MAX_RATE), 'c-min-rate': share(0.1, GUARANTEED_RATE) };
 }
 
 function changes(section: Readonly<Record<string, unknown>> | undefined): Section {

@@ -9,7 +9,7 @@ resource mirror {
     fencing resource-and-stonith;
     on-io-error detach;
     c-max-rate 875M;
-    c-min-rate 125M;
+    c-min-rate 10M;
     c-fill-target 1M;
   }
   net {
