@@ -5,14 +5,13 @@ import type { HostContext } from '../../model/component.ts';
 import { thirdParty } from '../../model/mirror.ts';
 import type { Resource } from '../../model/resource.ts';
 import { absent, file } from '../../resources/file.ts';
+import { longestPowerOff } from '../pacemaker/fencing.ts';
 import { BOTH_HAVE_LOOKED, LINK } from '../shared/mirror-link.ts';
 import { MIRROR } from '../shared/mirror-place.ts';
 import { FENCE_CONSTRAINT, fenceConstraint } from './fence-constraint.ts';
 
 export const FENCE_PATH = '/usr/local/lib/hastack/mirror';
 
-/** How long a primary that asked to be fenced waits for it. Pacemaker's default stonith-timeout. */
-const HANDOVER_SECONDS = 60;
 /** The kernel calls the handler up to four times within the 150 s of a promote operation. */
 const PROMOTION_SECONDS = 20;
 
@@ -28,7 +27,8 @@ export function fenceHandler(ctx: HostContext): readonly Resource[] {
     witness: witness === undefined ? null : ctx.addressOf(witness, 'internal'),
     link_attribute: LINK,
     link_seconds: BOTH_HAVE_LOOKED,
-    handover_seconds: HANDOVER_SECONDS,
+    // If the primary resumed earlier and a slow BMC then cut its power, the peer would be stale and neither could serve.
+    handover_seconds: longestPowerOff(ctx.cluster),
     promotion_seconds: PROMOTION_SECONDS,
     poll_seconds: 1,
   };

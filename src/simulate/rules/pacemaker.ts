@@ -191,7 +191,7 @@ export function drbd(ctx: RuleContext): readonly PlacedRule[] {
   const alone = interruption(...lostHost(ctx), {
     name: 'writes go on: DRBD learns that nobody can use the lost mirror',
     seconds: seconds(0, 1, 3),
-    source: 'drbd.conf fence-peer: crm-fence-peer.sh asks every 2 s',
+    source: 'drbd.conf fence-peer: the handler asks every second',
   });
   const apart = interruption(SILENT_MIRROR, {
     name: 'writes go on: Pacemaker lets nobody use the mirror that is cut off',
