@@ -1,5 +1,5 @@
-// The location constraint that reserves promotion for the server with the newest data. The fence handler creates it, and
-// drbd-utils' crm-unfence-peer.sh removes it after a resync, so its ids are those of crm-fence-peer.sh.
+// The location constraint that reserves promotion for the server with the newest data. The fence handler creates and removes it.
+// Its ids are those of drbd-utils' crm-fence-peer.sh, which 79f3b233 used.
 import { markup, writeXml } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import { sh } from '../../remote/shell.ts';
@@ -19,9 +19,17 @@ export function fenceConstraint(newest: string): string {
   );
 }
 
-/** Deleting the constraint instead would let the abandoned server be promoted if it returns. */
-export function reassignConstraint(newest: string): string {
-  return sh`timeout 30 cibadmin --modify --scope constraints --xml-text ${writeXml(allBut(newest)).trim()}`;
+/**
+ * Creates or reassigns the constraint. An abandoned server returns as UpToDate and with its own CIB, which would replace this
+ * one if its version were higher; admin_epoch is compared first. Manual: Pacemaker Explained, "CIB Properties"
+ */
+export function reservePromotion(newest: string): string {
+  return [
+    `epoch=$(timeout 20 cibadmin --query --no-children --xpath /cib | sed -n 's/.* admin_epoch="\\([0-9]*\\)".*/\\1/p')`,
+    '[ -n "$epoch" ]',
+    `timeout 20 cibadmin --modify --xml-text "<cib admin_epoch='$((epoch + 1))'/>"`,
+    sh`timeout 20 cibadmin --modify --allow-create --scope constraints --xml-text ${fenceConstraint(newest).trim()}`,
+  ].join(' && ');
 }
 
 function allBut(host: string): Markup {

@@ -1,5 +1,6 @@
 // What `recover` and `host replace` make of a pair of servers: what is read, and a table of situations.
 import { describe, expect, it } from 'vitest';
+import { runShell } from '../../../test/support/run-shell.ts';
 import type { HostView, RecoveryOptions } from '../../model/recovery.ts';
 import { parseMirror } from './evidence.ts';
 import type { ClusterEvidence, MirrorEvidence, ResourceEvidence } from './evidence.ts';
@@ -219,12 +220,23 @@ describe('a pair', () => {
   });
 });
 
-it.each(['UpToDate', 'Consistent'])('reassigns the fence constraint to an accepted survivor that is %s', (disk) => {
-  const views = last({ newest: 'srv2', drbd: { ...alone, disk }, cluster: cluster({ files: down, mariadb: down }) });
+it.each([
+  ['UpToDate', { newest: 'srv2' }],
+  ['Consistent', { newest: 'srv2' }],
+  ['Consistent', {}],
+])('reserves promotion for an accepted survivor that is %s, with the constraint %j', (disk, constraint) => {
+  const views = last({ ...constraint, drbd: { ...alone, disk }, cluster: cluster({ files: down, mariadb: down }) });
   const verdict = decideMirror(UNITS, views, { without: ['srv2'], waited: 0 });
-  const script = verdict.kind === 'steps' ? verdict.steps[0].script.text : '';
-  expect(script).toMatch(/cibadmin --modify .*drbd-fence-by-handler.* value="srv1"/);
-  expect(script.includes('primary --force')).toBe(disk !== 'UpToDate');
+  const run = (cib: string) =>
+    runShell(`timeout() { shift; "$@"; }; drbdadm() { echo "$*"; }; crm_resource() { :; }
+cibadmin() { if [ "$1" = --query ]; then echo '${cib}'; else echo $*; fi; }
+${verdict.kind === 'steps' ? verdict.steps[0].script.text : ''}`);
+  expect(run('<cib epoch="40" admin_epoch="2"/>').stdout.trim().split('\n')).toEqual([
+    "--modify --xml-text <cib admin_epoch='3'/>",
+    expect.stringMatching(/^--modify --allow-create .*<rsc_location id="drbd-fence-by-handler.* value="srv1"/),
+    ...(disk === 'UpToDate' ? [] : ['primary --force mirror', 'secondary mirror']),
+  ]);
+  expect(run('')).toMatchObject({ code: 1, stdout: '' });
 });
 
 describe('a blank server in the place of a lost one', () => {

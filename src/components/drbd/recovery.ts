@@ -13,7 +13,7 @@ import { letStart } from '../shared/mirror-halt.ts';
 import { MIRROR, MIRROR_FILES } from '../shared/mirror-place.ts';
 import { parseMirror, READ_MIRROR } from './evidence.ts';
 import type { ClusterEvidence, MirrorEvidence } from './evidence.ts';
-import { reassignConstraint } from './fence-constraint.ts';
+import { reservePromotion } from './fence-constraint.ts';
 
 type View = HostView<MirrorEvidence>;
 type ReadView = Extract<View, { readonly read: true }>;
@@ -156,8 +156,8 @@ function notMounted({ seen, views, options }: Situation): RecoveryVerdict {
 /** DRBD calls it up to date from then on, and Pacemaker promotes it like any other. */
 function takeOlder({ host, view }: ReadView, lost: string): RecoveryStep {
   const commands = [
+    reservePromotion(host),
     ...(view.drbd?.disk === 'UpToDate' ? [] : [`drbdadm primary --force ${MIRROR}`, `drbdadm secondary ${MIRROR}`]),
-    ...(view.newest === lost ? [reassignConstraint(host)] : []),
     'crm_resource --cleanup >/dev/null',
   ];
   return {
