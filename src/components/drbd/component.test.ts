@@ -5,6 +5,7 @@ import { memberGroups } from '../../engine/desired.ts';
 import { writeXml } from '../../formats/xml-write.ts';
 import { MIRROR_DISK } from '../../resources/mirror-disk.ts';
 import type { PacemakerDesired } from '../../resources/pacemaker.ts';
+import { fenceConstraint } from './fence-constraint.ts';
 import { MIRROR_HEALTH } from './health.ts';
 import { mirrorReplacement } from './replacement.ts';
 import { desiredPair } from './testing/pair.ts';
@@ -73,6 +74,13 @@ describe('what DRBD says of the mirror', () => {
     const result = runShell(script);
     expect([result.code, result.stdout]).toEqual([code, expect.stringContaining(words)]);
   });
+});
+
+it('is unhealthy while a leftover fence constraint prevents failover', () => {
+  const { code, stdout } = runShell(`timeout() { echo '${fenceConstraint('srv1')}'; }
+cat() { echo ' 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----'; }
+${MIRROR_HEALTH}`);
+  expect([code, stdout]).toEqual([1, expect.stringContaining('prevents failover')]);
 });
 
 const SPLIT = 'block drbd0: Split-Brain detected but unresolved, dropping connection!';

@@ -8,7 +8,7 @@ import type { Cluster } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { MIRROR_DISK } from '../../resources/mirror-disk.ts';
 import { MIRROR, MIRROR_DEVICE } from '../shared/mirror-place.ts';
-import { FENCE_PATH } from './fence-peer.ts';
+import { FENCE_PATH, UNFENCE_COMMAND } from './fence-peer.ts';
 
 export const MIRROR_PORT = 7788;
 export const MIRROR_SECRET = 'drbd/mirror';
@@ -49,7 +49,7 @@ export function mirrorResource(ctx: HostContext): string {
     },
     handlers: {
       'fence-peer': `${FENCE_PATH}/fence-peer`,
-      'unfence-peer': '/usr/lib/drbd/crm-unfence-peer.sh',
+      'unfence-peer': UNFENCE_COMMAND,
     },
   };
   const overrides = { ...ctx.overrides('global_common.conf'), ...ctx.overrides('drbd.conf') };

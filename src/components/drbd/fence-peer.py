@@ -7,14 +7,21 @@ until the handler reports that the peer cannot be promoted: it is fenced, or has
 Unlike crm-fence-peer.sh, a primary never resumes on a timeout. drbdadm 9.22 lets a handler run indefinitely unless
 cmd-timeout-long is set. If the handler dies, I/O stays suspended until DRBD reconnects.
 
+`fence-peer unfence` removes the constraint once both disks are UpToDate. DRBD calls it after a resync. A timer calls
+it too, because a reconnect during suspended I/O needs no resync.
+
 Settings are in fence-peer.json beside this file.
 Manuals: drbd.conf-8.4(5); Pacemaker Explained, "Status" and "Node Attributes".
 """
+import fcntl
 import json
+import os
 import re
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import NamedTuple
 from xml.etree import ElementTree
 
@@ -37,6 +44,7 @@ class Config(NamedTuple):
     peer: str
     resource: str
     status_file: str
+    lock_file: str
     constraint_id: str
     constraint_xml: str
     witness: str | None
@@ -57,6 +65,10 @@ class Drbd(NamedTuple):
     def needs_decision(self) -> bool:
         return self.connection in DISCONNECTED and self.disk == "UpToDate"
 
+    @property
+    def is_in_sync(self) -> bool:
+        return self.disk == self.peer_disk == "UpToDate"
+
 
 class Wait(Exception):
     """The peer could still be promoted, for the reason given."""
@@ -65,19 +77,52 @@ class Wait(Exception):
 def main() -> int:
     with open(f"{sys.argv[0]}.json") as file:
         config = Config(**json.load(file))
+    if sys.argv[1:] == ["unfence"]:
+        unfence(config)
+        return 0
     if should_hand_over(config):
         hand_over(config)
     result = await_exclusion(config)
-    drbd = read_drbd(config)
-    if drbd.disk == drbd.peer_disk == "UpToDate":
-        # DRBD calls unfence-peer only after a resync, and a reconnect during suspended I/O needs none.
-        run("cibadmin", "--delete", "--xml-text", f'<rsc_location id="{config.constraint_id}"/>')
+    # The kernel ignores the result during a handshake. A promotion must not wait: it blocks that handshake.
+    while (drbd := read_drbd(config)).connection == "WFReportParams" and drbd.role == "Primary":
+        time.sleep(config.poll_seconds)
+    if drbd.is_in_sync:
+        unfence(config)
         return NO_CHANGE
     return result
 
 
+@contextmanager
+def locked(config: Config) -> Iterator[None]:
+    """Each disconnect starts its own handler. None may rely on a constraint that is about to be deleted."""
+    with open(config.lock_file, "w", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
+        fcntl.flock(file, fcntl.LOCK_EX)
+        yield
+
+
+def unfence(config: Config) -> None:
+    """Leaves the peer's constraint to the peer, because the lock is local."""
+    with locked(config):
+        if constraint_owner(config) == config.node and read_drbd(config).is_in_sync:
+            if run("cibadmin", "--delete", "--xml-text", f'<rsc_location id="{config.constraint_id}"/>') is not None:
+                log(f"{config.peer} is up to date and can be promoted again")
+
+
+def constraint_owner(config: Config) -> str | None:
+    """The only node that may be promoted. Empty if there is no constraint, None if Pacemaker does not respond."""
+    try:
+        return owner_in(ElementTree.fromstring(run("cibadmin", "--query", "--scope", "constraints") or ""), config)
+    except ElementTree.ParseError:
+        return None
+
+
+def owner_in(cib: ElementTree.Element, config: Config) -> str:
+    expression = cib.find(f".//rsc_location[@id='{config.constraint_id}']/rule/expression")
+    return "" if expression is None else expression.get("value", "")
+
+
 def should_hand_over(config: Config) -> bool:
-    """True if only this primary has lost the service network. The peer then has every acknowledged write."""
+    """True if only this primary has lost the service network, and the peer has every acknowledged write."""
     if config.witness is None:
         return False
     # Until then, the peer's link attribute may predate the failure.
@@ -91,6 +136,8 @@ def should_hand_over(config: Config) -> bool:
         if time.monotonic() >= deadline:
             break
         time.sleep(config.poll_seconds)
+    if constraint_owner(config) != "":
+        return False
     link = run("attrd_updater", "--query", "--name", config.link_attribute, "--node", config.peer)
     return re.search('value="[1-9]', link or "") is not None and peer_responds(config)
 
@@ -112,7 +159,8 @@ def await_exclusion(config: Config) -> int:
     logged = ""
     while (drbd := read_drbd(config)).needs_decision:
         try:
-            return exclude_peer(config)
+            with locked(config):
+                return exclude_peer(config)
         except Wait as reason:
             if str(reason) != logged:
                 logged = str(reason)
@@ -130,8 +178,8 @@ def exclude_peer(config: Config) -> int:
         cib = ElementTree.fromstring(run("cibadmin", "--query") or "")
     except ElementTree.ParseError:
         raise Wait("Pacemaker does not respond") from None
-    constraint = cib.find(f".//rsc_location[@id='{config.constraint_id}']/rule/expression")
-    if constraint is not None and constraint.get("value") != config.node:
+    owner = owner_in(cib, config)
+    if owner not in ("", config.node):
         raise Wait(f"{config.peer} has newer data")
     peer = cib.find(f"status/node_state[@uname='{config.peer}']")
     if peer is None:
@@ -142,11 +190,14 @@ def exclude_peer(config: Config) -> int:
     if not fenced and not (is_online(peer) and peer_responds(config)):
         raise Wait(f"{config.peer} is unreachable and has not been fenced")
     create = ("cibadmin", "--create", "--scope", "constraints", "--xml-text", config.constraint_xml)
-    if constraint is None and run(*create) is None:
+    if not owner and run(*create) is None:
         raise Wait("Pacemaker did not accept the constraint")
     # Corosync delivers in order, so a peer that answers now has received the constraint.
     if not fenced and not peer_responds(config):
         raise Wait(f"{config.peer} may not have received the constraint")
+    # A delete that timed out may have taken effect since.
+    if constraint_owner(config) != config.node:
+        raise Wait("the constraint is not in the CIB")
     log(f"{config.peer} is {'fenced' if fenced else 'online'} and cannot be promoted until it has resynced")
     return PEER_FENCED if fenced else PEER_OUTDATED
 
@@ -170,8 +221,11 @@ def peer_responds(config: Config) -> bool:
 
 
 def read_drbd(config: Config) -> Drbd:
-    with open(config.status_file) as file:
-        match = re.search(r"^ *0: cs:(\w+) ro:(\w+)/\w+ ds:(\w+)/(\w+)", file.read(), re.MULTILINE)
+    try:
+        with open(config.status_file) as file:
+            match = re.search(r"^ *0: cs:(\w+) ro:(\w+)/\w+ ds:(\w+)/(\w+)", file.read(), re.MULTILINE)
+    except FileNotFoundError:  # The timer can run before the module is loaded.
+        match = None
     return Drbd(*match.groups()) if match else Drbd("Unconfigured", "", "", "")
 
 

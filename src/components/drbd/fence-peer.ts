@@ -4,13 +4,17 @@ import handler from '#programs/drbd/fence-peer.py';
 import type { HostContext } from '../../model/component.ts';
 import { thirdParty } from '../../model/mirror.ts';
 import type { Resource } from '../../model/resource.ts';
+import { configFile } from '../../resources/config-file.ts';
 import { absent, file } from '../../resources/file.ts';
+import { unit } from '../../resources/unit.ts';
 import { longestPowerOff } from '../pacemaker/fencing.ts';
 import { BOTH_HAVE_LOOKED, LINK } from '../shared/mirror-link.ts';
 import { MIRROR } from '../shared/mirror-place.ts';
 import { FENCE_CONSTRAINT, fenceConstraint } from './fence-constraint.ts';
 
 export const FENCE_PATH = '/usr/local/lib/hastack/mirror';
+export const UNFENCE_COMMAND = `${FENCE_PATH}/fence-peer unfence`;
+const UNFENCE_UNIT = 'hastack-mirror-unfence';
 
 /** The kernel calls the handler up to four times within the 150 s of a promote operation. */
 const PROMOTION_SECONDS = 20;
@@ -22,6 +26,7 @@ export function fenceHandler(ctx: HostContext): readonly Resource[] {
     peer: ctx.members('drbd').find(({ name }) => name !== ctx.host.name)?.name,
     resource: MIRROR,
     status_file: '/proc/drbd',
+    lock_file: '/run/hastack-fence-peer.lock',
     constraint_id: FENCE_CONSTRAINT,
     constraint_xml: fenceConstraint(ctx.host.name),
     witness: witness === undefined ? null : ctx.addressOf(witness, 'internal'),
@@ -38,5 +43,32 @@ export function fenceHandler(ctx: HostContext): readonly Resource[] {
     file({ path: `${FENCE_PATH}/fence-peer`, content: handler, mode: '0755' }),
     // A wrapper that 79f3b233 installed for crm-fence-peer.sh.
     absent(`${FENCE_PATH}/cibadmin`),
+    ...unfenceTimer(ctx),
+  ];
+}
+
+/** A leftover constraint would prevent the next failover. */
+function unfenceTimer(ctx: HostContext): readonly Resource[] {
+  const Description = 'Remove an obsolete DRBD fence constraint';
+  return [
+    configFile(ctx, {
+      path: `/etc/systemd/system/${UNFENCE_UNIT}.service`,
+      format: 'systemd',
+      tree: {
+        Unit: { Description },
+        Service: { Type: 'oneshot', ExecStart: UNFENCE_COMMAND, SyslogLevel: 'notice', LogLevelMax: 'notice' },
+      },
+    }),
+    configFile(ctx, {
+      path: `/etc/systemd/system/${UNFENCE_UNIT}.timer`,
+      format: 'systemd',
+      tree: {
+        Unit: { Description },
+        Timer: { OnActiveSec: '30s', OnUnitInactiveSec: '30s', AccuracySec: '1s' },
+        Install: { WantedBy: 'timers.target' },
+      },
+      notifies: [`unit:${UNFENCE_UNIT}.timer`],
+    }),
+    unit(`${UNFENCE_UNIT}.timer`),
   ];
 }

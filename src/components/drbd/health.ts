@@ -3,6 +3,7 @@
 import { MENDS_ITSELF } from '../../model/component.ts';
 import { MIRROR } from '../shared/mirror-place.ts';
 import { SUSPENDED } from './evidence.ts';
+import { FENCE_CONSTRAINT } from './fence-constraint.ts';
 
 /** Only the kernel log says why DRBD gave up (drbd_receiver.c). Messages from before the last connection attempt do not count. */
 const STANDALONE = `case $(dmesg 2>/dev/null | grep -E 'drbd.*(Split-Brain detected but|size is too small|Unrelated data|Authentication of peer failed$|StandAlone -> Unconnected)' | tail -n 1) in
@@ -29,6 +30,9 @@ Connected | VerifyS | VerifyT)
   case "$ds" in
   UpToDate/UpToDate)
     [ "$behind" = 0 ] || { echo "$behind MiB differ between the servers. To copy them again: drbdadm disconnect ${MIRROR}; drbdadm connect ${MIRROR}"; exit 1; }
+    if timeout 5 cibadmin --query --scope constraints 2>/dev/null | grep -q 'id="${FENCE_CONSTRAINT}"'; then
+      echo 'both disks are up to date, but a fence constraint still prevents failover. If it stays for over a minute, run hastack apply, which installs the timer that removes it'; exit 1
+    fi
     echo 'connected, both up to date' ;;
   Diskless/* | Failed/*) echo 'the disk of this server failed: it works with that of the other'; exit 1 ;;
   *) echo "connected, but not up to date ($ds)"; exit 1 ;;
