@@ -54,11 +54,11 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
   let isSilenced = work === 'return';
   try {
     if (work !== 'return') {
-      await step('check the other servers', async () => othersStay(held, connections, host));
-      await step('migrate instances', async () => emptied(held, connections, tending));
+      await step('the others are well', async () => othersStay(held, connections, host));
+      await step('its instances leave', async () => emptied(held, connections, tending));
       isSilenced = true;
       await silence.begin(connections.sessions);
-      await step('drain services', async () => {
+      await step('the others do without it', async () => {
         await noteIt(held, connections, host);
         await leaveGroups(groupWork(held, connections), host);
       });
@@ -75,10 +75,10 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
       await step('reboot', async () => rebootNow(held, locked, { host, session: connections.sessions.get(host) }));
     const now = await reachedAgain(held, open, host);
     await tellManager(held, now, { host, that: 'hostReturns' });
-    await step('wait until healthy', async () => {
+    await step('all is well', async () => {
       await awaitHealthy(held, now.sessions, WELL_AFTER);
     });
-    await step('return to service', async () => {
+    await step('in use again', async () => {
       await rejoinGroups(groupWork(held, now), host);
       return useAgain(held, now.sessions, tending);
     });
@@ -167,7 +167,7 @@ async function tellManager(
   const script = managerOf(run.context.deployed)?.manager[that](clusterContext(run.context), host);
   const session = sessions.get(host);
   if (script === undefined || session === undefined) return;
-  const name = that === 'hostLeaves' ? 'leave Pacemaker' : 'rejoin Pacemaker';
+  const name = that === 'hostLeaves' ? 'Pacemaker lets it go' : 'Pacemaker takes it back';
   const act = async (): Promise<void> => {
     const result = await session.run(script, run.engine.signal);
     if (result.code === 0) return;

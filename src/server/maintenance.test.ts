@@ -54,7 +54,7 @@ it('says what it would do, then does it once, and its journal names the log-in',
   expect(() => maintenance.begin(order)).toThrow('there is maintenance already');
   await background.ended();
   expect(maintenance.task).toMatchObject({ now: null, trouble: null, by: '1a2b3c4d' });
-  expect(maintenance.task?.steps.at(-1)).toMatchObject({ host: 'ctl1', step: 'return to service', ok: true });
+  expect(maintenance.task?.steps.at(-1)).toMatchObject({ host: 'ctl1', step: 'in use again', ok: true });
   expect(working).toEqual([true, false]);
   expect(new Records(root).runs()[0]).toMatchObject({
     command: 'maintenance',
@@ -78,7 +78,7 @@ it('stops in good order when the console ends', async () => {
   // It waits for this one to be well.
   hosts.ill.set('ctl2 memcached', 'it does not answer');
   maintenance.begin(order);
-  while (maintenance.task?.now !== 'ctl1: check the other servers') await systemClock.sleep(20);
+  while (maintenance.task?.now !== 'ctl1: the others are well') await systemClock.sleep(20);
   stop.abort(new HastackError({ code: 'interrupted', message: 'the console was closed', hint: 'again' }));
   await background.ended();
   expect(maintenance.task?.trouble).toContain('the console was closed');

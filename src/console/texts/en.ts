@@ -212,13 +212,13 @@ export const EN = {
     updateAll: (count: number) => (count === 1 ? 'Update and reboot it' : `Update and reboot these ${count}, in turn`),
     begins: 'begins',
     steps: {
-      'check the other servers': 'check the other servers',
-      'migrate instances': 'migrate instances',
-      'drain services': 'drain services',
+      'the others are well': 'check the other servers',
+      'its instances leave': 'migrate instances',
+      'the others do without it': 'drain services',
       updates: 'updates',
       reboot: 'reboot',
-      'wait until healthy': 'wait until healthy',
-      'return to service': 'return to service',
+      'all is well': 'wait until healthy',
+      'in use again': 'return to service',
     } as Readonly<Record<string, string>>,
   },
 

@@ -215,13 +215,13 @@ export const KO: Texts = {
     updateAll: (count) => (count === 1 ? '업데이트 후 재부팅' : `${count}대를 차례로 업데이트하고 재부팅`),
     begins: '시작하는 중',
     steps: {
-      'check the other servers': '다른 서버가 모두 정상',
-      'migrate instances': '인스턴스 마이그레이션',
-      'drain services': '서비스 드레인',
+      'the others are well': '다른 서버가 모두 정상',
+      'its instances leave': '인스턴스 마이그레이션',
+      'the others do without it': '서비스 드레인',
       updates: '업데이트',
       reboot: '재부팅',
-      'wait until healthy': '모두 다시 정상',
-      'return to service': '다시 사용',
+      'all is well': '모두 다시 정상',
+      'in use again': '다시 사용',
     },
   },
 
