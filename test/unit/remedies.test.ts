@@ -93,7 +93,7 @@ describe('the output', () => {
   async function printed(command: string): Promise<string> {
     const world = fakeWorld({ cwd });
     await runCli(command.split(' '), world);
-    return world.printed.out.replaceAll(/\s+/g, ' ');
+    return world.printed.out.replaceAll('</strong>', '').replaceAll(/\s+/g, ' ');
   }
 
   const formats = (file: string, ...more: readonly string[]) =>
