@@ -5,6 +5,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
   COMPONENTS,
+  NO_RENEWAL,
   clusterComponents,
   desiredState,
   ensureIdentity,
@@ -19,6 +20,7 @@ import {
 export const NOT_CHECKED = {
   sysctl: 'values of the running kernel (ansible.posix); both check the file',
   nftables: 'that the loaded table is the one in the file; both check the file',
+  file: 'symbolic links, and paths that must be absent',
   run: 'commands that run once (schema, bootstrap, trust store)',
   mariadb: 'databases, users, grants (community.mysql)',
   keystone: 'services, endpoints, projects, users, role assignments (openstack.cloud)',
@@ -37,7 +39,7 @@ export async function desiredOf(lab) {
     recipients,
     random: systemRandom,
   });
-  const identity = await ensureIdentity({ cluster, deployed, keeper, clock: systemClock });
+  const identity = await ensureIdentity({ cluster, deployed, keeper, clock: systemClock, renew: NO_RENEWAL });
   return { cluster, desired: desiredState(cluster, deployed, identity) };
 }
 
@@ -108,7 +110,7 @@ function translated({ kind, desired, notifies = [] }, units) {
   if (kind !== 'file') return undefined;
   const { type, path, owner, group, mode } = desired;
   if (type === 'directory') return ['managed_directories', [{ path, owner, group, mode }]];
-  if (type !== 'file') throw new Error(`the playbook has no task for a ${type} (${path})`);
+  if (type !== 'file') return undefined;
   const content = Buffer.from(desired.content, desired.encoding);
   return ['managed_files', [{ path, content, owner, group, mode, ...handlers(path, notifies, units) }]];
 }
