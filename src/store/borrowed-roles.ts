@@ -1,11 +1,12 @@
 // Roles that the administrator holds only for the duration of a run. Keystone cannot mark a role assignment, so each is
 // recorded in `borrowed-roles/` of the state directory: one file per role and process, so that runs never share a file.
-import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256Hex } from '../lib/hash.ts';
 import { currentOwner, isOwnerGone } from './lock-owner.ts';
 import type { ProcessOwner } from './lock-owner.ts';
 import { writePrivate } from './state-directory.ts';
+import { readStateJson } from './state-json.ts';
 
 /** Ids in Keystone. */
 export interface Assignment {
@@ -31,7 +32,7 @@ export function borrowedRoles(stateRoot: string): readonly BorrowedRole[] {
     .filter((name) => /^[0-9a-f]+\.json$/.test(name))
     .map((name) => {
       const file = join(directory, name);
-      const stored = JSON.parse(readFileSync(file, 'utf8')) as Stored;
+      const stored = readStateJson(file, "the administrator may keep a temporary role in a user's project") as Stored;
       return { assignment: stored.assignment, file, abandoned: isOwnerGone(stored) };
     });
 }

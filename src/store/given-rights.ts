@@ -1,10 +1,11 @@
 // What the spec gave to people and projects in the cloud the last time, where the cloud cannot say who gave it: memberships, roles,
 // keys, and limits one by one. So it is kept here, and taken away when the spec no longer gives it. `cloud-rights.json` in the state.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { keyOf } from '../model/cloud-objects.ts';
 import type { CloudObject, ObjectKind } from '../model/cloud-objects.ts';
 import { writePrivate } from './state-directory.ts';
+import { readStateJson } from './state-json.ts';
 
 export type Right = Pick<CloudObject, 'kind' | 'key'>;
 
@@ -28,7 +29,8 @@ export function rightsIn(objects: readonly CloudObject[]): readonly Right[] {
 /** Empty where it was never kept: then nothing is taken away. */
 export function givenRights(stateRoot: string): readonly Right[] {
   const file = join(stateRoot, 'cloud-rights.json');
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as readonly Right[]) : [];
+  if (!existsSync(file)) return [];
+  return readStateJson(file, 'rights removed from the spec since the last apply are not revoked') as readonly Right[];
 }
 
 export function keepRights(stateRoot: string, rights: readonly Right[]): void {

@@ -1,10 +1,11 @@
 // What is remembered of a restore until it is finished, so that the same command after a kill goes on with the same key
 // and on the same hosts: restore.json in the state directory. One that is older than some hours is not continued: the
 // cluster has had a life since.
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { writeAtomically } from './atomic-write.ts';
+import { readStateJson } from './state-json.ts';
 
 const Attempt = z.object({
   backup: z.string(),
@@ -27,7 +28,7 @@ export function continuedAttempt(
 ): RestoreAttempt | undefined {
   const path = attemptPath(stateRoot);
   if (!existsSync(path)) return undefined;
-  const parsed = Attempt.safeParse(JSON.parse(readFileSync(path, 'utf8')));
+  const parsed = Attempt.safeParse(readStateJson(path, 'the interrupted restore starts from the beginning'));
   if (!parsed.success) return undefined;
   const { backup, only, startedAt } = parsed.data;
   const same = backup === wanted.backup && only.join() === wanted.only.join();

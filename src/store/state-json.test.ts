@@ -1,0 +1,21 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { borrowedRoles } from './borrowed-roles.ts';
+import { givenRights } from './given-rights.ts';
+import { continuedAttempt } from './restore-attempt.ts';
+import { writePrivate } from './state-directory.ts';
+
+it.each([
+  ['borrowed-roles/ab.json', borrowedRoles],
+  ['cloud-rights.json', givenRights],
+  ['restore.json', (root: string) => continuedAttempt(root, { backup: 'b', only: [] }, 0)],
+])('names a truncated %s and leaves it unchanged', (name, read) => {
+  const root = mkdtempSync(join(tmpdir(), 'hastack-state-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const file = join(root, name);
+  writePrivate(file, '{"a');
+  expect(() => read(root)).toThrow(`${file} is damaged`);
+  expect(readFileSync(file, 'utf8')).toBe('{"a');
+});
