@@ -8,7 +8,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import process from 'node:process';
 
 const MINUTE = 60_000;
@@ -110,6 +110,14 @@ function run({ command, minutes, env }) {
   });
 }
 
+/** One line for each failed test of a file, so that the end of a long log says what failed. */
+function failuresOf({ name, message, assertionResults }) {
+  const failed = assertionResults.filter(({ status }) => status === 'failed');
+  return [message, ...failed.map(({ title, failureMessages }) => `${title}: ${failureMessages[0]}`)]
+    .filter(Boolean)
+    .map((text) => `  ${relative('.', name)}: ${text.replaceAll(/\s+/g, ' ').slice(0, 500)}`);
+}
+
 /** What a part adds to the sum. Tests that ran are counted; a part that broke counts as one failure more. */
 function countOf(part, status) {
   const asOne = { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1 };
@@ -118,7 +126,8 @@ function countOf(part, status) {
     const report = JSON.parse(readFileSync(part.report, 'utf8'));
     const { numPassedTests: passed, numFailedTests: failed, numTotalTests: all } = report;
     const broke = status !== 0 || passed === 0;
-    return { passed, failed: broke ? Math.max(1, failed) : failed, skipped: all - passed - failed };
+    const failures = report.testResults.flatMap(failuresOf);
+    return { passed, failed: broke ? Math.max(1, failed) : failed, skipped: all - passed - failed, failures };
   } catch {
     return { passed: 0, failed: 1 };
   }
@@ -157,7 +166,7 @@ for (const part of wanted.length === 0 ? chosen : PARTS.filter(({ name }) => wan
   total.passed += count.passed;
   total.failed += count.failed;
   total.skipped += count.skipped ?? 0;
-  lines.push(`${part.name.padEnd(13)} ${summary(count)}, ${seconds} s`);
+  lines.push(`${part.name.padEnd(13)} ${summary(count)}, ${seconds} s`, ...(count.failures ?? []));
 }
 console.log(`\n${lines.join('\n')}\n\n${summary(total)}`);
 process.exitCode = total.failed === 0 ? 0 : 1;
