@@ -16,6 +16,7 @@ import { startEcho, startProbes } from './probes/run.ts';
 import { emptyLog } from './probes/sample.ts';
 import { controlResult, limitsOf, probeResult } from './results.ts';
 import type { DrillRun } from './run-types.ts';
+import { isShortOfCpu } from './twin-load.ts';
 import { controlLimit, judge } from './verdict.ts';
 
 const CALM_PERIOD_MS = 5000;
@@ -125,10 +126,7 @@ async function beginProbing({ run, drill, ledgerRun }: AttemptContext, placement
   const echo = await startEcho(command, echoAddress, run.clock);
   const all = probeConfigs(targets, ledgerRun, placement.queueLeader);
   const chosen = all.filter((config) => drill.probes.includes(config.probe));
-  const configs = [
-    ...(run.lab && run.ownKernels === true ? chosen.map(slower) : chosen),
-    controlConfig(echoAddress, echo.port),
-  ];
+  const configs = [...(isShortOfCpu(run) ? chosen.map(slower) : chosen), controlConfig(echoAddress, echo.port)];
   try {
     const originMs = run.clock.monotonic();
     const probes = await startProbes(command, configs, run.clock);

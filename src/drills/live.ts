@@ -11,6 +11,7 @@ import type { ProbeRun } from './probes/run.ts';
 import { emptyLog } from './probes/sample.ts';
 import { isQuiet, until } from './quiet.ts';
 import type { DrillRun, HealthState } from './run-types.ts';
+import { healthPeriodMs } from './twin-load.ts';
 
 export interface Probing {
   readonly configs: readonly ProbeConfig[];
@@ -123,9 +124,7 @@ async function healAndWait({ run, drill, fault, mark }: Acting) {
   const healedMs = clock.monotonic();
   let health: HealthState = { healthy: false, problems: [] };
   const deadlineMs = drill.healWithinSeconds * 1000;
-  // The checks of a whole cloud take the processor from a host that starts.
-  const periodMs = 'nova' in run.cluster.services ? 5000 : 1000;
-  const healthy = await until({ clock, periodMs, deadlineMs, signal }, async () => {
+  const healthy = await until({ clock, periodMs: healthPeriodMs(run), deadlineMs, signal }, async () => {
     health = await run.health(signal);
     return health.healthy;
   });

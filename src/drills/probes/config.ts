@@ -261,7 +261,7 @@ function dashboardConfig({ dashboard, login }: ProbeTargets): readonly ProbeConf
 
 const ASK_KEYSTONE: readonly ProbeName[] = ['http-get', 'token-validate', 'token-issue'];
 
-/** For twins with a kernel of their own, in which Keystone is three times slower: one alone never caught up with the probes. */
+/** For twins that are short of CPU: at the full rate, requests queue up in Keystone without any fault. */
 export function slower(config: ProbeConfig): ProbeConfig {
   return ASK_KEYSTONE.includes(config.probe) ? { ...config, periodMs: 3 * config.periodMs } : config;
 }
