@@ -44,7 +44,7 @@ describe.skipIf(!hasAlertmanager)('alerts that fire', () => {
         .toSorted() ?? [];
     // What explains another one is known a moment later.
     await until(() => summaries().length === 3 && !summaries().join().includes('memcached'));
-    expect(summaries()).toEqual(['OfMyOwn', expect.stringMatching(/^ctl2 sends/), 'ctl3 does not answer']);
+    expect(summaries()).toEqual(['OfMyOwn', expect.stringMatching(/^ctl2 retransmits/), 'ctl3 does not answer']);
     expect(watch.now()?.firing[0]).toMatchObject({
       severe: true,
       users: 'Instances on it are down. Its services fail over if the other hosts are healthy.',
