@@ -11,11 +11,12 @@ it.each([
   ['borrowed-roles/ab.json', borrowedRoles],
   ['cloud-rights.json', givenRights],
   ['restore.json', (root: string) => continuedAttempt(root, { backup: 'b', only: [] }, 0)],
-])('names a truncated %s and leaves it unchanged', (name, read) => {
+])('names a damaged %s without quoting or changing it', (name, read) => {
   const root = mkdtempSync(join(tmpdir(), 'hastack-state-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const file = join(root, name);
-  writePrivate(file, '{"a');
+  writePrivate(file, '{"key": hunter2}');
   expect(() => read(root)).toThrow(`${file} is damaged`);
-  expect(readFileSync(file, 'utf8')).toBe('{"a');
+  expect(() => read(root)).not.toThrow('hunter2');
+  expect(readFileSync(file, 'utf8')).toBe('{"key": hunter2}');
 });

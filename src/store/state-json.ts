@@ -7,12 +7,12 @@ export function readStateJson(file: string, ifDeleted: string): unknown {
   const text = readFileSync(file, 'utf8');
   try {
     return JSON.parse(text);
-  } catch (cause) {
+  } catch {
+    // The parser's message quotes the text, which may hold a key.
     throw new HastackError({
       code: 'environment',
-      message: `${file} is damaged: ${(cause as SyntaxError).message}`,
+      message: `${file} is damaged: it is not valid JSON`,
       hint: `restore or correct the file. If you delete it, ${ifDeleted}`,
-      cause,
     });
   }
 }
