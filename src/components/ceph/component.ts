@@ -50,6 +50,6 @@ bad = [f"{code}: {checks[code]['summary']['message']}" for code in SERIOUS if co
 print("; ".join(bad) or "no serious warning")
 # Nobody is away and all is served: copies are being made.
 sys.exit(0 if not bad else ${MENDS_ITSELF} if [code for code in SERIOUS if code in checks] == ["PG_DEGRADED"] else 1)`;
-/** Checks run together at low priority: on a busy host the client needs most of their 25 s to reach healthy monitors. */
+/** Checks run together at low priority: on a busy host the client is slow to connect, so it gets most of their 25 s. */
 const HEALTH = `answer=$(timeout 23 ceph --connect-timeout 20 health --format json </dev/null 2>/dev/null) || { echo 'the monitors do not answer'; exit 1; }
 printf '%s' "$answer" | ${sh`python3 -c ${JUDGE}`}`;
