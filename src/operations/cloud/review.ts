@@ -42,12 +42,19 @@ export async function reviewedPlan(review: Review): Promise<CloudPlan> {
   return withObstacles(withMembersKept(plan, found), obstacles);
 }
 
-/** The role that hastack is logged in with predates the spec, and revoking it would lock the administrator out. */
+/** Revoking the role that hastack is logged in with, held directly or through a group, would lock the administrator out. */
 function withOwnRoleKept(found: readonly FoundObject[], { session }: Review): readonly FoundObject[] {
   const keyFor = (kind: string, id: string): string =>
     found.find((each) => each.kind === kind && each.id === id)?.key ?? '';
-  const own = `${keyFor('project', session.projectId)}/user/${keyFor('user', session.userId)}/admin`;
-  return found.map((object) => (object.kind === 'role' && object.key === own ? { ...object, made: false } : object));
+  const [project, user] = [keyFor('project', session.projectId), keyFor('user', session.userId)];
+  const byName = new Map(found.map((object) => [`${object.kind} ${object.key}`, object]));
+  const throughGroups = found
+    .filter(({ kind }) => kind === 'group')
+    .map(({ key }) => [`role ${project}/group/${key}/admin`, `membership ${key}/${user}`, `group ${key}`]);
+  const kept = [[`role ${project}/user/${user}/admin`], ...throughGroups]
+    .map((names) => names.map((name) => byName.get(name)))
+    .find((objects) => !objects.includes(undefined));
+  return found.map((object) => (kept?.includes(object) === true ? { ...object, made: false } : object));
 }
 
 /** Any member can copy a description or a tag. A mark counts only in projects that this spec manages or managed. */
