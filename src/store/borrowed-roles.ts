@@ -2,6 +2,7 @@
 // recorded in `borrowed-roles/` of the state directory: one file per role and process, so that runs never share a file.
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { sha256Hex } from '../lib/hash.ts';
 import { currentOwner, isOwnerGone } from './lock-owner.ts';
 import type { ProcessOwner } from './lock-owner.ts';
@@ -22,7 +23,11 @@ export interface BorrowedRole {
   readonly abandoned: boolean;
 }
 
-type Stored = Pick<BorrowedRole, 'assignment'> & Pick<ProcessOwner, 'pid' | 'started'>;
+const Stored = z.object({
+  assignment: z.object({ project: z.string(), user: z.string(), role: z.string() }),
+  pid: z.number(),
+  started: z.string(),
+});
 
 const DIRECTORY = 'borrowed-roles';
 
@@ -32,7 +37,7 @@ export function borrowedRoles(stateRoot: string): readonly BorrowedRole[] {
     .filter((name) => /^[0-9a-f]+\.json$/.test(name))
     .map((name) => {
       const file = join(directory, name);
-      const stored = readStateJson(file, "the administrator may keep a temporary role in a user's project") as Stored;
+      const stored = readStateJson(file, Stored, "the administrator may keep a temporary role in a user's project");
       return { assignment: stored.assignment, file, abandoned: isOwnerGone(stored) };
     });
 }
@@ -42,7 +47,7 @@ export function recordBorrowed(
   assignment: Assignment,
   { pid, started }: Pick<ProcessOwner, 'pid' | 'started'> = currentOwner(''),
 ): BorrowedRole {
-  const text = JSON.stringify({ assignment, pid, started } satisfies Stored);
+  const text = JSON.stringify({ assignment, pid, started } satisfies z.infer<typeof Stored>);
   const file = join(stateRoot, DIRECTORY, `${sha256Hex(text)}.json`);
   writePrivate(file, text);
   return { assignment, file, abandoned: false };

@@ -2,12 +2,15 @@
 // keys, and limits one by one. So it is kept here, and taken away when the spec no longer gives it. `cloud-rights.json` in the state.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { keyOf } from '../model/cloud-objects.ts';
+import { z } from 'zod';
+import { OBJECT_KINDS, keyOf } from '../model/cloud-objects.ts';
 import type { CloudObject, ObjectKind } from '../model/cloud-objects.ts';
 import { writePrivate } from './state-directory.ts';
 import { readStateJson } from './state-json.ts';
 
 export type Right = Pick<CloudObject, 'kind' | 'key'>;
+
+const Rights = z.array(z.object({ kind: z.enum(OBJECT_KINDS), key: z.string() }));
 
 const KINDS: readonly ObjectKind[] = ['membership', 'role', 'key pair', 'quota'];
 
@@ -30,7 +33,7 @@ export function rightsIn(objects: readonly CloudObject[]): readonly Right[] {
 export function givenRights(stateRoot: string): readonly Right[] {
   const file = join(stateRoot, 'cloud-rights.json');
   if (!existsSync(file)) return [];
-  return readStateJson(file, 'rights removed from the spec since the last apply are not revoked') as readonly Right[];
+  return readStateJson(file, Rights, 'rights removed from the spec since the last apply are not revoked');
 }
 
 export function keepRights(stateRoot: string, rights: readonly Right[]): void {

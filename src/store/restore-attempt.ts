@@ -28,7 +28,9 @@ export function continuedAttempt(
 ): RestoreAttempt | undefined {
   const path = attemptPath(stateRoot);
   if (!existsSync(path)) return undefined;
-  const parsed = Attempt.safeParse(readStateJson(path, 'the interrupted restore starts from the beginning'));
+  const parsed = Attempt.safeParse(
+    readStateJson(path, z.unknown(), 'the interrupted restore starts from the beginning'),
+  );
   if (!parsed.success) return undefined;
   const { backup, only, startedAt } = parsed.data;
   const same = backup === wanted.backup && only.join() === wanted.only.join();

@@ -20,3 +20,14 @@ it.each([
   expect(() => read(root)).not.toThrow('hunter2');
   expect(readFileSync(file, 'utf8')).toBe('{"key": hunter2}');
 });
+
+it.each([
+  ['borrowed-roles/ab.json', '{"pid": 1}', borrowedRoles],
+  ['cloud-rights.json', '{}', givenRights],
+  ['cloud-rights.json', '[null]', givenRights],
+])('names a %s that holds %s', (name, text, read) => {
+  const root = mkdtempSync(join(tmpdir(), 'hastack-state-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  writePrivate(join(root, name), text);
+  expect(() => read(root)).toThrow(`${name} is damaged: its fields`);
+});
