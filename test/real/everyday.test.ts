@@ -16,6 +16,7 @@ import { tenantClient } from './support/tenant/tenant.ts';
 
 const NAME = `everyday-${randomUUID().slice(0, 8)}`;
 const SHOW = `server show ${NAME}`;
+const PEER_ADDRESS = '192.168.77.250';
 
 withResidentTenant();
 
@@ -160,7 +161,22 @@ describe.skipIf(TWINS === undefined)('everyday operations', { timeout: 20 * MINU
     expect((await member.json('network show home'))['mtu']).toBe(9000 - 58);
     const guest = { address: (await loadState(lab))?.writers['from-image']?.address ?? '', user: 'root' };
     expect(await inGuest(lab, guest, 'cat /sys/class/net/e*/mtu')).toBe('8942\n');
-    expect(await inGuest(lab, guest, 'ping -c 3 -s 8900 192.168.77.1')).toMatch(/[1-3] packets received/);
+    // Only traffic between hosts is tunnelled: OVN answers for the router locally.
+    const peer = `${NAME}-peer`;
+    const here = String((await member.json('server show from-image'))['id']);
+    const elsewhere = (await hostOf(here)) === 'srv1' ? 'srv2' : 'srv1';
+    await member.run(
+      `port create --network home --disable-port-security --fixed-ip ip-address=${PEER_ADDRESS} ${peer}`,
+    );
+    undo.push([member, `port delete ${peer}`]);
+    await member.run(`server create --image private-image --flavor ${RESIDENT} --port ${peer} ${peer}`);
+    undo.push([member, `server delete --wait ${peer}`]);
+    const there = String((await member.wait(`server show ${peer}`, 'ACTIVE'))['id']);
+    if ((await hostOf(there)) !== elsewhere) await admin.run(`server migrate --live-migration --wait ${there}`);
+    expect(await hostOf(there)).toBe(elsewhere);
+    await expect
+      .poll(async () => inGuest(lab, guest, `ping -c 3 -s 8900 ${PEER_ADDRESS} || :`), { timeout: 5 * MINUTES })
+      .toContain('3 packets received');
     // Through the router to the external network.
     expect(await inGuest(lab, guest, 'head -c 1000000 /dev/zero')).toHaveLength(1_000_000);
   });
