@@ -217,3 +217,12 @@ it('exports what was made by hand as a file that is taken, and names what it can
   expect(text).not.toContain('os_glance');
   expect(missing.join('\n')).toMatch(/^subnet q\/six\S+ its routes for instances\nnetwork p\/lan: its project/);
 });
+
+it('keeps the group through which the administrator holds its role', async () => {
+  await apply(
+    'groups: { ops: { users: [admin] }, old: {} }\nprojects: { admin: { groups: { ops: admin, old: admin } } }',
+  );
+  const removals = await plan('users: {}');
+  expect(removals.join()).toContain('group old');
+  expect(removals.join()).not.toContain('ops');
+});

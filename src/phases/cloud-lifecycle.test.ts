@@ -371,15 +371,6 @@ it('never revokes the role that it is logged in with', async () => {
   expect(await plan('users: { anna: {} }')).toEqual([expect.stringMatching(/^delete role .*anna/)]);
 });
 
-it('keeps the group through which it holds that role', async () => {
-  await apply(
-    'groups: { ops: { users: [admin] }, old: {} }\nprojects: { admin: { groups: { ops: admin, old: admin } } }',
-  );
-  const removals = await plan('users: {}');
-  expect(removals).toContain('delete group old');
-  expect(removals.join()).not.toContain('ops');
-});
-
 it('does not delete a retired instance that its user is running again', async () => {
   const spec = (instances: string): string => `graceDays: 7
 images: { tiny: { file: tiny.img } }
