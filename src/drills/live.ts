@@ -11,7 +11,7 @@ import type { ProbeRun } from './probes/run.ts';
 import { emptyLog } from './probes/sample.ts';
 import { isQuiet, until } from './quiet.ts';
 import type { DrillRun, HealthState } from './run-types.ts';
-import { healthPeriodMs } from './twin-load.ts';
+import { awaitBoot, healthPeriodMs, isShortOfCpu } from './twin-load.ts';
 
 export interface Probing {
   readonly configs: readonly ProbeConfig[];
@@ -116,14 +116,16 @@ async function failAndHold({ run, drill, fault, probing, mark, quiet, context, h
   }
 }
 
-async function healAndWait({ run, drill, fault, mark }: Acting) {
+async function healAndWait({ run, drill, fault, mark, context, host }: Acting) {
   const { clock, signal } = run;
   const began = clock.monotonic();
   await heal(fault, signal);
   mark('healed', `${fault.target} is being brought back`);
   const healedMs = clock.monotonic();
   let health: HealthState = { healthy: false, problems: [] };
-  const deadlineMs = drill.healWithinSeconds * 1000;
+  const limitMs = drill.healWithinSeconds * 1000;
+  if (isShortOfCpu(run)) await awaitBoot(context.hosts, fault.hosts ?? [host], { clock, signal, deadlineMs: limitMs });
+  const deadlineMs = limitMs - (clock.monotonic() - healedMs);
   const healthy = await until({ clock, periodMs: healthPeriodMs(run), deadlineMs, signal }, async () => {
     health = await run.health(signal);
     return health.healthy;

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
+import { systemClock } from '../lib/system-clock.ts';
 import type { Cluster } from '../model/cluster.ts';
-import { healthPeriodMs, isShortOfCpu } from './twin-load.ts';
+import type { DrillHosts } from './hosts.ts';
+import { awaitBoot, healthPeriodMs, isShortOfCpu } from './twin-load.ts';
 
 const cloud = { services: { nova: {} } } as unknown as Cluster;
 const identity = { services: {} } as Cluster;
@@ -13,4 +15,20 @@ it.each([
   ['twins with their own kernel', { lab: true, tolerance: 1, cluster: identity, ownKernels: true }, true, 1000],
 ])('limits the load of %s', (_name, hosts, slow, period) => {
   expect([isShortOfCpu(hosts), healthPeriodMs(hosts)]).toEqual([slow, period]);
+});
+
+it.each([
+  [['running'], 0],
+  [['unreachable', 'initializing', 'starting', 'degraded'], 15_000],
+  [[], 60_000],
+])('waits for a boot that reports %j, until the deadline at most', async (states: string[], waited) => {
+  let now = 0;
+  const clock = { ...systemClock, monotonic: () => now, sleep: async (ms: number) => void (now += ms) };
+  const run = async () => {
+    const stdout = states.shift() ?? 'starting';
+    if (stdout === 'unreachable') throw new Error(stdout);
+    return { stdout };
+  };
+  await awaitBoot({ run } as unknown as DrillHosts, ['ctl1'], { clock, deadlineMs: 60_000 });
+  expect(now).toBe(waited);
 });

@@ -1,5 +1,7 @@
 // How much load a drill may add. Twins share their CPUs with the probes and the health checks, which on a small machine
 // would cause the outage that they measure and starve the host that is booting.
+import type { DrillHosts } from './hosts.ts';
+import { until, type Until } from './quiet.ts';
 import type { DrillRun } from './run-types.ts';
 
 type Hosts = Pick<DrillRun, 'lab' | 'ownKernels' | 'tolerance' | 'cluster'>;
@@ -13,4 +15,18 @@ export function isShortOfCpu({ lab, ownKernels, tolerance, cluster }: Hosts): bo
 export function healthPeriodMs(hosts: Hosts): number {
   if (!('nova' in hosts.cluster.services)) return 1000;
   return isShortOfCpu(hosts) ? 20_000 : 5000;
+}
+
+/** Waits for the hosts to finish booting, at far less cost than health checks. It judges nothing: those follow in any case. */
+export async function awaitBoot(
+  hosts: DrillHosts,
+  names: readonly string[],
+  wait: Omit<Until, 'periodMs'>,
+): Promise<void> {
+  const isBooting = async (host: string): Promise<boolean> =>
+    hosts.run(host, 'systemctl is-system-running', { signal: wait.signal }).then(
+      ({ stdout }) => /^(?:initializing|starting)/.test(stdout),
+      () => true,
+    );
+  await until({ ...wait, periodMs: 5000 }, async () => !(await Promise.all(names.map(isBooting))).includes(true));
 }
