@@ -53,6 +53,10 @@ class Watcher:
         self.checked.discard(host)
 
     def fence_if_off(self, host: str) -> bool:
+        # Should its BMC fail next, the watchdog level would succeed even if the host has booted and reconnected.
+        # Only the fence monitor keeps it disconnected meanwhile.
+        if self.hosts[host].watchdog:
+            return False
         if not self.cluster.is_leader() or read_power(self.system, self.hosts[host]) is not Power.OFF:
             return False
         # A host that shut down cleanly has closed its connection.

@@ -16,9 +16,12 @@ from world import Machine, Violation, World
 
 
 class Scenario(unittest.TestCase):
-    def start(self, *instances: Instance, local: str = "", converged: bool = False, **options: Any) -> None:
+    def start(
+        self, *instances: Instance, local: str = "", converged: bool = False, watchdog: bool = False, **options: Any
+    ) -> None:
         """Hosts a to d; by default, the instance vm runs on a."""
         self.world = World(1, [Machine(name, "" if name in local else "rbd") for name in "abcd"])
+        self.world.machines["a"].has_watchdog = watchdog
         self.cloud = Deployment(self.world, list(instances or [Instance("vm", "a")]), converged, **options)
         self.nova, self.pacemaker, self.a = self.cloud.nova, self.cloud.pacemaker, self.world.machines["a"]
         self.world.wait(30)
@@ -97,6 +100,14 @@ class Hosts(Scenario):
             self.destroy({"link": "", "outage": "abc"}.get(fault, "a"))
             self.world.wait(60)
             self.assertEqual(self.logged("a is fenced"), count, fault)
+
+    def test_watchdog_host_is_left_to_the_fence_monitor(self) -> None:
+        self.start(watchdog=True)
+        with mock.patch.object(self.pacemaker, "tick"):
+            self.destroy("a")
+            self.world.wait(60)
+        self.assertEqual(self.logged("a is fenced"), 0)
+        self.until(self.is_evacuated)
 
     def test_fenced_host_that_runs_again_is_not_evacuated(self) -> None:
         self.start()
