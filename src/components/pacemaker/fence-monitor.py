@@ -5,16 +5,12 @@
 Runs on every Pacemaker member. A host whose remote connection has failed is a suspect until it is connected again or
 fenced. Each member probes the suspects and publishes its vote as a private node attribute, which travels over any
 Corosync link. The quorate DC counts the votes. A missing or stale vote never counts against a host.
-
-Usage: fence-monitor               run the monitor
-       fence-monitor fence HOST    fence one host without a vote
 """
 import json
 import math
 import re
 import socket
 import subprocess
-import sys
 import time
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -342,17 +338,11 @@ class Monitor:
             time.sleep(POLL_SECONDS)
 
 
-def main(arguments: list[str]) -> None:
+def main() -> None:
     with open(CONFIG, encoding="utf-8") as file:
         config = json.load(file)
-    match arguments:
-        case []:
-            Monitor(config).watch()
-        case ["fence", host]:
-            sys.exit(0 if fence(config, host) else 1)
-        case _:
-            sys.exit(__doc__)
+    Monitor(config).watch()
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:])
+    main()

@@ -14,14 +14,12 @@ export const MONITOR_UNIT = 'hastack-fence-monitor';
 const PROGRAM = '/usr/local/lib/hastack/fence-monitor';
 
 export function fenceMonitor(ctx: HostContext): readonly Resource[] {
-  if (!('instance-ha' in ctx.cluster.services)) return [];
-  const notifies = hasRemotes(ctx) ? [`unit:${MONITOR_UNIT}`] : [];
+  if (!hasRemotes(ctx)) return [];
+  const notifies = [`unit:${MONITOR_UNIT}`];
   const files = [
     file({ path: PROGRAM, content: program, mode: '0755', notifies }),
     file({ path: '/etc/hastack/fence-monitor.json', content: `${JSON.stringify(settings(ctx), null, 2)}\n`, notifies }),
   ];
-  // The instance HA agent calls the program in every layout.
-  if (!hasRemotes(ctx)) return files;
   const tree = {
     Unit: { Description: 'Fences unreachable compute hosts', After: 'pacemaker.service' },
     Service: { ExecStart: PROGRAM, Restart: 'always', RestartSec: '3' },
