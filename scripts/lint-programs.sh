@@ -17,6 +17,6 @@ each '*.sh' shellcheck || status=1
 # One component at a time: their module names may collide. OpenStack's libraries have no type annotations.
 for component in src/components/*/; do
   find "$component" -name __golden__ -prune -o -type f -name '*.py' \
-    -exec mypy --strict --ignore-missing-imports --no-error-summary --cache-dir build/mypy {} + || status=1
+    -exec mypy --strict --disable-error-code import --no-error-summary --cache-dir build/mypy {} + || status=1
 done
 exit "$status"
