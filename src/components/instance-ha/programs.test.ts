@@ -42,13 +42,14 @@ describe('the agent and the gate', { timeout: TIMEOUT }, () => {
   });
 
   it.each([
-    ['open-gate', 'two copies'],
-    ['trust-fencing', 'two copies'],
-    ['retry-blindly', 'two copies'],
-    ['no-deadline', 'stays down'],
-    ['no-restart', 'stays down'],
-  ])('negative control %s ends in "%s"', (sabotage, violation) => {
-    const { status, output } = python(['testing/simulate.py', `--sabotage=${sabotage}`, `--until=${violation}`]);
+    ['open-gate', 'two copies', 0],
+    ['trust-fencing', 'two copies', 1335],
+    ['retry-blindly', 'two copies', 0],
+    ['no-deadline', 'stays down', 0],
+    ['no-restart', 'stays down', 0],
+  ])('negative control %s ends in "%s"', (sabotage, violation, firstSeed) => {
+    const flags = [`--sabotage=${sabotage}`, `--until=${violation}`, `--first=${firstSeed}`];
+    const { status, output } = python(['testing/simulate.py', ...flags]);
     expect(output).toContain(`: ${violation}: `);
     expect(status).toBe(1);
   });

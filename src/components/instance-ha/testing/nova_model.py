@@ -151,7 +151,7 @@ class Nova:
         save("rebuild_block_device_mapping", "Cinder fails", task="rebuild_spawning")
         self.spawning[instance.id] = (target.name, target.booted_at)
         yield self.world.random.uniform(1, 200 if self.world.happens("slow spawn") else 10)
-        del self.spawning[instance.id]
+        self.spawning.pop(instance.id, None)
         if self.world.happens("spawn fails"):
             raise RebuildFailed
         is_shared = target.store and target.store == self.world.machines[instance.host].store
