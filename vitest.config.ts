@@ -7,7 +7,7 @@ const server = { deps: { external: [/\/build\/knowledge\//] } };
 
 export default defineConfig({
   test: {
-    globalSetup: ['test/support/compile-knowledge.mjs'],
+    globalSetup: ['test/support/compile.mjs'],
     projects: [
       {
         test: {

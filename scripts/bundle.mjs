@@ -8,11 +8,13 @@ import process from 'node:process';
 import { rolldown } from 'rolldown';
 
 import { compileKnowledge } from './knowledge/compile.mjs';
+import { compilePrograms } from './programs/compile.mjs';
 
 const DAY = 24 * 3600 * 1000;
 const ROOT = resolve(import.meta.dirname, '..');
 const directory = resolve(process.argv[2] ?? join(ROOT, 'dist'));
 
+compilePrograms();
 await compileKnowledge().catch((error) => {
   console.error(error.message);
   process.exit(1);

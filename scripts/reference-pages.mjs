@@ -7,9 +7,11 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
 
 import { compileKnowledge } from './knowledge/compile.mjs';
+import { compilePrograms } from './programs/compile.mjs';
 
 const ROOT = resolve(import.meta.dirname, '..');
 
+compilePrograms();
 await compileKnowledge();
 const { SIGNATURES } = await import('#knowledge/signatures');
 const { RULE_FAMILIES } = await load('src/audit/rules/registry.gen.ts');

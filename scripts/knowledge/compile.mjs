@@ -1,8 +1,10 @@
 // Compiles knowledge/ into build/knowledge/, which the sources import as `#knowledge/NAME`. The build and the tests
 // run it first. It does nothing when no input changed, and parses only YAML files whose content it has not cached.
-import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+
+import { writeAtomically } from '../write-atomically.mjs';
 
 /** Throws an error with file and line when a file is invalid. */
 export async function compileKnowledge(root = resolve(import.meta.dirname, '../..')) {
@@ -50,11 +52,4 @@ function cached(file, compute) {
     writeAtomically(file, JSON.stringify(value));
     return value;
   }
-}
-
-function writeAtomically(file, text) {
-  const temporary = `${file}.${randomUUID()}.tmp`;
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(temporary, text);
-  renameSync(temporary, file);
 }

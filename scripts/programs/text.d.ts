@@ -1,0 +1,3 @@
+/** The text of a host program, imported as `#programs/PATH`. */
+declare const text: string;
+export default text;
