@@ -12,6 +12,7 @@ import { bmcSystemName } from '../model/cluster.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import { type Lab, readJson, writeWhole } from './context.ts';
+import { logPowerCommand } from './power-log.ts';
 import { type PowerAction, type PowerOrder, isOn, power } from './power.ts';
 import { type RedfishAnswer, type ResetOrder, answerRedfish, unauthorized } from './redfish.ts';
 
@@ -118,6 +119,7 @@ async function serve(serving: Serving, request: IncomingMessage): Promise<Redfis
   if (answer.order !== undefined) {
     const { system, action } = answer.order;
     const host = endpoint.hosts.find((each) => systemOf(each) === system)?.name ?? system;
+    await logPowerCommand(lab, { host, action, client: request.socket.remoteAddress ?? '' });
     // Into supervisor.log.
     carryOut(lab, host, action).catch((error: unknown) =>
       process.stderr.write(`${host}: ${action}: ${String(error)}\n`),

@@ -10,6 +10,8 @@ import { type Topology, nicOf } from './topology.ts';
 export const OUTSIDE = 'outside';
 
 export type Fault =
+  | { readonly kind: 'power-off'; readonly host: string }
+  | { readonly kind: 'bmc-down'; readonly host: string; readonly address: string; readonly port: number }
   | { readonly kind: 'cut'; readonly host: string; readonly network: string }
   | {
       readonly kind: 'partition';

@@ -10,12 +10,17 @@ import { consoleRun } from './console.ts';
 import { type Lab, requireUp, twinOf } from './context.ts';
 import { applyDelays } from './delay.ts';
 import { type ActiveFault, type Fault, OUTSIDE, changeFaults, readFaults } from './fault-state.ts';
+import { withLock } from './lock.ts';
 import { inLab } from './namespace.ts';
 import { faultRules } from './nft.ts';
-import { isOn } from './power.ts';
+import { isOn, power } from './power.ts';
 import { hasOwnKernel } from './prepare.ts';
 import { nicOf } from './topology.ts';
 import { plugIn } from './twin.ts';
+import { waitFor } from './wait.ts';
+
+/** Powering on may wait two minutes for the twin's lock, and one for its start. */
+const END_SECONDS = 180;
 
 export interface FaultOptions {
   /** Seconds after which the supervisor heals the fault, whatever became of the one who made it. */
@@ -94,6 +99,38 @@ export async function loss(lab: Lab, fault: LossRequest, options: FaultOptions =
   return inject(lab, { kind: 'loss', ...fault }, options);
 }
 
+/** Cuts the power without the BMC. The cluster may power the host on again before the fault ends. */
+export async function cutPower(lab: Lab, host: string, options: FaultOptions): Promise<string> {
+  const id = await inject(lab, { kind: 'power-off', host: twinOf(lab, host).host.name }, options);
+  await power(lab, host, 'off');
+  return id;
+}
+
+/** The host's BMC stops answering the twins. */
+export async function cutBmc(lab: Lab, host: string, options: FaultOptions): Promise<string> {
+  const { bmc } = twinOf(lab, host).host;
+  if (bmc !== undefined) return inject(lab, { kind: 'bmc-down', host, address: bmc.address, port: bmc.port }, options);
+  throw new HastackError({ code: 'refused', message: `the twin of ${host} has no BMC`, hint: 'run `hastack lab up`' });
+}
+
+/** Has the supervisor heal a fault now, and waits for it. The fault ends even if the caller is killed meanwhile. */
+export async function endFault(lab: Lab, id: string): Promise<void> {
+  const healAt = lab.clock.now();
+  await changeFaults(lab, (faults) => faults.map((each) => (each.id === id ? { ...each, healAt } : each)));
+  await waitFor({
+    clock: lab.clock,
+    seconds: END_SECONDS,
+    every: 200,
+    look: async () => ((await readFaults(lab)).some((each) => each.id === id) ? undefined : true),
+    late: () =>
+      new HastackError({
+        code: 'environment',
+        message: `the lab supervisor did not end fault ${id}`,
+        hint: `run \`hastack lab heal\`; see ${lab.paths.supervisorLog}`,
+      }),
+  });
+}
+
 /** Heals one fault by its id, or all of them; thaws all processes when all are healed. */
 export async function healFaults(lab: Lab, id?: string): Promise<void> {
   await changeFaults(lab, (faults) => (id === undefined ? [] : faults.filter((each) => each.id !== id)));
@@ -105,9 +142,16 @@ export async function healFaults(lab: Lab, id?: string): Promise<void> {
 export async function healDue(lab: Lab): Promise<number | undefined> {
   const isDue = (each: ActiveFault): boolean => each.healAt !== undefined && each.healAt <= lab.clock.now();
   let faults = await readFaults(lab);
-  if (faults.some(isDue)) {
-    faults = await changeFaults(lab, (current) => current.filter((each) => !isDue(each)));
+  const isDueOnNetwork = (each: ActiveFault): boolean => isDue(each) && each.fault.kind !== 'power-off';
+  if (faults.some(isDueOnNetwork)) {
+    faults = await changeFaults(lab, (current) => current.filter((each) => !isDueOnNetwork(each)));
     await applyFaults(lab);
+  }
+  for (const { id, fault } of faults.filter(isDue)) {
+    if (fault.kind !== 'power-off') continue;
+    // The record goes last, so that a failed start is retried.
+    await power(lab, fault.host, { action: 'on', bootSeconds: 0 });
+    faults = await changeFaults(lab, (current) => current.filter((each) => each.id !== id));
   }
   const next = faults.flatMap((each) => each.healAt ?? []).toSorted((a, b) => a - b);
   return next[0];
@@ -115,10 +159,14 @@ export async function healDue(lab: Lab): Promise<number | undefined> {
 
 /** Makes links and rules match faults.json. */
 export async function applyFaults(lab: Lab): Promise<void> {
-  const faults = await readFaults(lab);
-  await command(inLab(lab.names, ['nft', '-f', '-']), { input: faultRules(faults, lab.topology) });
-  await applyDelays(lab, faults);
-  await plugIn(lab);
+  // Without the lock, a slow caller could restore the rules of a fault that another one has just healed.
+  const lock = { file: `${lab.paths.faults}.apply.lock`, clock: lab.clock, what: 'the network of the lab', wait: 60 };
+  await withLock(lock, async () => {
+    const faults = await readFaults(lab);
+    await command(inLab(lab.names, ['nft', '-f', '-']), { input: faultRules(faults, lab.topology) });
+    await applyDelays(lab, faults);
+    await plugIn(lab);
+  });
 }
 
 /** Sends a signal to all processes of a unit: KILL, STOP (freeze), CONT, TERM. */

@@ -27,6 +27,7 @@ export interface LabPaths {
   readonly bmcPassword: string;
   readonly bmcCertificate: string;
   readonly supervisorLog: string;
+  readonly powerLog: string;
 }
 
 export interface TwinPaths {
@@ -61,6 +62,7 @@ export function labPaths(stateDir: string): LabPaths {
     bmcPassword: join(root, 'bmc-password'),
     bmcCertificate: join(root, 'bmc.pem'),
     supervisorLog: join(root, 'supervisor.log'),
+    powerLog: join(root, 'power.jsonl'),
   };
 }
 

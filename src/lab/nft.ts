@@ -41,6 +41,10 @@ function rulesOf(fault: Fault, wires: Wires): readonly Rule[] {
     const there = dropRules(wires, fault, { from: fault.from, to: fault.to });
     return fault.oneWay ? there : [...there, ...dropRules(wires, fault, { from: fault.to, to: fault.from })];
   }
+  if (fault.kind === 'bmc-down') {
+    const family = fault.address.includes(':') ? 'ip6' : 'ip';
+    return [{ chain: 'input', text: `${family} daddr ${fault.address} tcp dport ${fault.port} drop` }];
+  }
   if (fault.kind === 'loss' && fault.percent > 0) {
     const { link } = nicOf(wires.topology, fault.host, fault.network);
     const lossy = `numgen random mod 10000 < ${Math.round(fault.percent * 100)} drop`;

@@ -15,6 +15,7 @@ import { healDue } from './faults.ts';
 import { identityOf, withLock } from './lock.ts';
 import { inLab, links } from './namespace.ts';
 import { relayPackages } from './package-cache.ts';
+import { createPowerLog } from './power-log.ts';
 import { processesRunning, signalProcess } from './processes.ts';
 import { plugIn } from './twin.ts';
 import { waitFor } from './wait.ts';
@@ -43,6 +44,12 @@ export async function ensureSupervisor(lab: Lab): Promise<void> {
   });
 }
 
+/** Also replaces the supervisor of an earlier release, which keeps no power log and does not end power faults. */
+export async function ensureCurrentSupervisor(lab: Lab): Promise<void> {
+  if (!existsSync(lab.paths.powerLog)) await stopSupervisor(lab);
+  await ensureSupervisor(lab);
+}
+
 export async function supervisorProcesses(lab: Lab): Promise<readonly number[]> {
   return processesRunning(PROGRAM, lab.stateDir);
 }
@@ -69,6 +76,7 @@ export async function stopSupervisor(lab: Lab): Promise<void> {
 /** The supervisor itself; runs until it is killed or the lab goes. */
 export async function supervise(lab: Lab): Promise<void> {
   await withLock({ file: lockFile(lab), clock: lab.clock, what: 'the supervisor of the lab', wait: 5 }, async () => {
+    await createPowerLog(lab);
     await Promise.all([serveBmcs(lab), relayPackages(lab)]);
     await writeWhole(readyFile(lab), identityOf(process.pid) ?? '');
     while (existsSync(lab.paths.settings) && existsSync(lab.names.netnsPath)) {
