@@ -17,7 +17,7 @@ import { emptyLog } from './probes/sample.ts';
 import { controlResult, limitsOf, probeResult } from './results.ts';
 import type { DrillRun } from './run-types.ts';
 import { isShortOfCpu } from './twin-load.ts';
-import { controlLimit, judge } from './verdict.ts';
+import { controlLimit, judge, type Evidence } from './verdict.ts';
 
 const CALM_PERIOD_MS = 5000;
 
@@ -75,7 +75,8 @@ export async function attemptDrill(asked: AttemptContext): Promise<AttemptResult
         })
       : { members: [], unread: [], lost: 0 };
     const logs = await logsAround(context, story, probing.originMs);
-    return { ...assemble(context, { startedAt, placement, host, fault, probing, story, ledger, loopLagMs }), logs };
+    const parts = { startedAt, placement, host, fault, probing, story, ledger, loopLagMs };
+    return { ...assemble(context, parts, asked.drill), logs };
   } finally {
     probing.probes.kill();
     await probing.stopEcho();
@@ -158,7 +159,8 @@ interface Parts {
   readonly loopLagMs: number;
 }
 
-function assemble(context: AttemptContext, parts: Parts): AttemptResult {
+/** `declared`: the drill before its waits were lengthened for slow twins. */
+function assemble(context: AttemptContext, parts: Parts, declared: Drill): AttemptResult {
   const { run, drill } = context;
   const { placement, fault, probing, story, ledger } = parts;
   const { probes, control } = measured(context, parts);
@@ -176,6 +178,7 @@ function assemble(context: AttemptContext, parts: Parts): AttemptResult {
     problems: story.health.problems,
     tolerance: run.tolerance,
     tierSeconds: tierOf(run),
+    recovery: drill.healWithinSeconds > declared.healWithinSeconds ? recoveryOf(story, declared) : undefined,
   });
   return {
     ...identity(drill, fault.target),
@@ -192,6 +195,11 @@ function assemble(context: AttemptContext, parts: Parts): AttemptResult {
     members: ledger.members,
     marks: story.marks,
   };
+}
+
+function recoveryOf({ marks }: Story, { healWithinSeconds }: Drill): Evidence['recovery'] {
+  const at = (kind: string): number => marks.find((mark) => mark.kind === kind)?.at ?? 0;
+  return { seconds: at('healthy') - at('healed'), limitSeconds: healWithinSeconds };
 }
 
 function unreadVolumes({ probes }: Probing): readonly string[] {

@@ -108,6 +108,7 @@ describe('the catalogue', () => {
     expect(drill.description).toMatch(/^[A-Z].{30,200}\.$/);
     expect(drill.holdAtMostSeconds).toBeGreaterThanOrEqual(drill.holdSeconds);
     expect(drill.healWithinSeconds).toBeLessThanOrEqual(300);
+    expect(drill.ceilingSeconds ?? Object.values(drill.limits({ suspectTimeout: 2 }))[0]?.worst).toBeGreaterThan(0);
     for (const [probe, limit] of Object.entries(drill.limits({ suspectTimeout: 2 }))) {
       expect(drill.probes).toContain(probe);
       expect(limit.median).toBeLessThanOrEqual(limit.worst);

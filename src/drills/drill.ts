@@ -97,8 +97,10 @@ export interface Drill {
   /** The VIP may be moved first, away from the writer, so that one fault is not two. */
   readonly apart?: boolean;
   readonly makeFault: (context: FaultContext, host: string) => Fault;
-  /** What users may notice. Probes without a limit are judged by the tier alone. */
+  /** What users may notice. Probes without a limit are judged by the tier and `ceilingSeconds`. */
   readonly limits: (context: LimitContext) => Readonly<Partial<Record<ProbeName, Limit>>>;
+  /** The limit of the other probes where the spec's tier allows more. Required if `limits` is empty. */
+  readonly ceilingSeconds?: number;
   /** Looked at just before the heal: what must be true then and no probe sees. Resolves with what is wrong. */
   readonly duringFault?: (context: FaultContext, host: string) => Promise<string | undefined>;
   /** Looked at when every health check is green again: what must have been true meanwhile. Resolves with what was wrong. */

@@ -1,7 +1,9 @@
 // Which requests count for the fault, and which for the return of the part.
 import { expect, it } from 'vitest';
+import mirrorPrimaryOff from './catalogue/mirror-primary-off.ts';
+import serverLost from './catalogue/server-lost.ts';
 import { emptyLog } from './probes/sample.ts';
-import { probeResult } from './results.ts';
+import { limitsOf, probeResult } from './results.ts';
 
 /** A request every second, `x` failed; the heal is at 5 s. */
 function figures(answers: string): readonly number[] {
@@ -28,3 +30,11 @@ it.each([
   ['one that lasts beyond the heal', '..xxxxxx.x..', [6, 1]],
   ['one that never ends', '..xxxxxxx', [7, 0]],
 ])('%s', (_name, answers, seconds) => expect(figures(answers)).toEqual(seconds));
+
+it.each([
+  ['the ceiling under a lax tier', mirrorPrimaryOff, 120, 90],
+  ['a stricter tier', mirrorPrimaryOff, 10, 30],
+  ['a default without any tier', serverLost, undefined, 360],
+])('limits a probe by %s', (_name, drill, tierSeconds, limit) => {
+  expect(limitsOf(drill, { suspectTimeout: 2, tierSeconds, tolerance: 3 })['mariadb-set']).toBe(limit);
+});

@@ -8,6 +8,8 @@ import type { ProbeLog, Sample } from './probes/sample.ts';
 import { judgedSeconds } from './verdict.ts';
 
 const BIN_SECONDS = 0.1;
+/** For a spec without an availability target: what the slowest preset, the DRBD pair, promises for logins. */
+const DEFAULT_TIER_SECONDS = 120;
 
 export interface ResultContext {
   readonly originMs: number;
@@ -27,10 +29,10 @@ export function limitsOf(
   context: { readonly suspectTimeout: number; readonly tierSeconds: number | undefined; readonly tolerance: number },
 ): Readonly<Partial<Record<ProbeName, number>>> {
   const own = drill.limits(context);
+  const others = Math.min(context.tierSeconds ?? DEFAULT_TIER_SECONDS, drill.ceilingSeconds ?? Infinity);
   const limits: Partial<Record<ProbeName, number>> = {};
   for (const probe of drill.probes) {
-    const seconds = own[probe]?.worst ?? context.tierSeconds;
-    if (seconds !== undefined) limits[probe] = seconds * context.tolerance;
+    limits[probe] = (own[probe]?.worst ?? others) * context.tolerance;
   }
   return limits;
 }

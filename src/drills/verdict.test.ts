@@ -137,6 +137,22 @@ describe('judge', () => {
     expect(judgement.reason).toMatch(reason);
   });
 
+  it.each([
+    [{ probes: [probe({ measuredSeconds: 2, limitSeconds: 4.5 })] }, 'away for 2 s, allowed are 1.5 s'],
+    [{ probes: [probe({ measuredSeconds: 1.45, limitSeconds: 4.5 })] }, 'predicted were at most 1.2 s'],
+    [{ probes: [], recovery: { seconds: 400, limitSeconds: 300 } }, 'recovery took 400 s'],
+  ])('says when only the tolerance let it pass (%#)', (changes, missed) => {
+    expect(judge(evidence({ ...changes, tolerance: 3 }))).toEqual({
+      verdict: 'pass',
+      reason: expect.stringContaining("passed only with the twins' 3x tolerance"),
+      tolerated: [expect.stringContaining(missed)],
+    });
+  });
+
+  it('does not mention a tolerance that was not needed', () => {
+    expect(judge(evidence({ probes: [probe({ limitSeconds: 4.5 })], tolerance: 3 })).tolerated).toBeUndefined();
+  });
+
   it('judges writes by their acknowledgements, reads by what was sent', () => {
     expect(judgedSeconds({ ...write, measuredSeconds: 0.1, longestStallSeconds: 2.4 })).toBe(2.4);
     expect(judgedSeconds({ ...get, measuredSeconds: 0.1, longestStallSeconds: 2.4 })).toBe(0.1);

@@ -24,6 +24,8 @@ export interface Evidence {
   readonly healthy: boolean;
   readonly problems: readonly string[];
   readonly tolerance: number;
+  /** How long recovery took, and its limit on real servers. */
+  readonly recovery?: { readonly seconds: number; readonly limitSeconds: number } | undefined;
   /** What the tier of the capability promises; bounds how long a part of the requests may keep failing. */
   readonly tierSeconds: number | undefined;
 }
@@ -31,6 +33,7 @@ export interface Evidence {
 export interface Judgement {
   readonly verdict: DrillVerdict;
   readonly reason: string;
+  readonly tolerated?: readonly string[];
 }
 
 /** A third of the strictest limit, at most 100 ms times the tolerance, which the limits have already. */
@@ -67,13 +70,27 @@ export function judge(evidence: Evidence): Judgement {
     ...(evidence.healthy ? [] : [notHealed(evidence)]),
     ...(evidence.healthy && !evidence.backAtEnd ? ['every health check is green, and requests still fail'] : []),
   ];
-  if (failures.length === 0) return { verdict: 'pass', reason: summary(evidence.probes) };
+  if (failures.length === 0) return passed(evidence);
   if (disturbed) return heldUp(evidence.controlGapSeconds, evidence, failures);
   // What counted until the repair may be the fault of twins that boot on this machine.
   if (evidence.drill.untilRepaired === true && evidence.controlGapAfterHealSeconds > evidence.controlLimitSeconds) {
     return heldUp(evidence.controlGapAfterHealSeconds, evidence, failures);
   }
   return { verdict: 'fail', reason: failures.join('; ') };
+}
+
+/** Judges once more by the limits of real servers, and says which of them were missed. */
+function passed(evidence: Evidence): Judgement {
+  const { probes, tolerance, recovery } = evidence;
+  const strict = { ...evidence, tolerance: 1 };
+  const tolerated = probes
+    .map((probe) => ({ ...probe, limitSeconds: probe.limitSeconds === null ? null : probe.limitSeconds / tolerance }))
+    .flatMap((probe) => [...objections(probe, strict), ...objectionsToReturn(probe, strict)]);
+  if (recovery !== undefined && recovery.seconds > recovery.limitSeconds)
+    tolerated.push(`recovery took ${text(recovery.seconds)}, allowed are ${text(recovery.limitSeconds)}`);
+  if (tolerated.length === 0) return { verdict: 'pass', reason: summary(probes) };
+  const reason = `${summary(probes)}; passed only with the twins' ${tolerance}x tolerance: ${tolerated.join('; ')}`;
+  return { verdict: 'pass', reason, tolerated };
 }
 
 function harmIn({ probes, drill, objections: found = [] }: Evidence): readonly string[] {

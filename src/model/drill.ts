@@ -209,6 +209,8 @@ export interface DrillResult {
   readonly vipHolder?: string;
   readonly verdict: DrillVerdict;
   readonly reason: string;
+  /** Limits of real servers that it missed: it passed only by the twins' tolerance. Absent otherwise. */
+  readonly tolerated?: readonly string[];
   readonly serviceRestoredBy: RestoredBy;
   readonly partRestoredBy: RestoredBy;
   /** From the start of healing until every health check was green; null: never. */

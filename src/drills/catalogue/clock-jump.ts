@@ -17,6 +17,7 @@ const drill: Drill = {
   apart: true,
   makeFault: ({ hosts }, host) => setClockAhead({ hosts, host }, AHEAD_SECONDS),
   limits: () => ({}),
+  ceilingSeconds: 10,
   holdSeconds: 15,
   holdAtMostSeconds: 60,
   healWithinSeconds: 120,

@@ -25,6 +25,7 @@ const drill: Drill = {
     return { ...together([on(member), ...computes.map(on)]), hosts: [member, ...computes] };
   },
   limits: () => ({}),
+  ceilingSeconds: 30,
   afterwards: (context) => fencedOnly(context, []),
   holdSeconds: 30,
   holdAtMostSeconds: 60,

@@ -14,6 +14,7 @@ const drill: Drill = {
   makeFault: ({ hosts, actions }, host) =>
     drainAndStopUnit({ hosts, host, unit: 'keystone.service' }, actions, 'keystone'),
   limits: () => ({}),
+  ceilingSeconds: 10,
   noFailures: ['http-get', 'token-validate', 'token-issue'],
   holdSeconds: 5,
   holdAtMostSeconds: 20,

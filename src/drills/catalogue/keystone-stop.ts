@@ -13,6 +13,7 @@ const drill: Drill = {
   wants: 'a host that does not hold the VIP',
   makeFault: ({ hosts }, host) => stopUnit({ hosts, host, unit: 'keystone.service' }),
   limits: () => ({}),
+  ceilingSeconds: 10,
   noFailures: ['http-get', 'token-issue'],
   holdSeconds: 5,
   holdAtMostSeconds: 20,

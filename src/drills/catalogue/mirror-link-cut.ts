@@ -25,6 +25,7 @@ const drill: Drill = {
     return { ...mayBeFenced({ actions, hosts, clock }, host, cut), kind: 'host-isolated', hosts: others };
   },
   limits: () => ({}),
+  ceilingSeconds: 30,
   duringFault: ({ hosts, placement }) => bothWrite(hosts, placement.members('drbd')),
   afterwards: bothWrote,
   findsHarm: true,

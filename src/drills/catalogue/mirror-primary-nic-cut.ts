@@ -22,6 +22,7 @@ const drill: Drill = {
   makeFault: ({ actions, hosts, clock, cluster }, host) =>
     mayBeFenced({ actions, hosts, clock }, host, cutNic({ hosts, cluster, host }, internalNetwork(cluster))),
   limits: () => ({}),
+  ceilingSeconds: 45,
   duringFault: ({ hosts, placement }) => bothWrite(hosts, placement.members('drbd')),
   afterwards: bothWrote,
   findsHarm: true,

@@ -13,8 +13,9 @@ const drill: Drill = {
   target: ({ writer }) => writer,
   wants: 'a server with the mirrored file system',
   makeFault: ({ actions }, host) => powerOff(actions, host),
-  // It is fenced, and all is started again: within what the spec promises.
+  // Fencing and the database's start took at most 24 s in the campaign; logins must follow.
   limits: () => ({}),
+  ceilingSeconds: 30,
   holdSeconds: 30,
   holdAtMostSeconds: 300,
   // The disk that was away is brought up to date.

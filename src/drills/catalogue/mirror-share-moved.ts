@@ -17,6 +17,7 @@ const drill: Drill = {
   wants: 'volumes on the mirror, and an instance on a host that does not have it',
   makeFault: ({ actions }, host) => powerOff(actions, host),
   limits: () => ({}),
+  ceilingSeconds: 90,
   afterwards: lostLocks,
   findsHarm: true,
   holdSeconds: 30,

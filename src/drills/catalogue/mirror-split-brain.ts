@@ -18,6 +18,7 @@ const drill: Drill = {
   wants: 'two servers with mirrored disks',
   makeFault: ({ hosts, placement }, host) => splitBrain({ hosts, serves: placement.writer ?? host, standsBy: host }),
   limits: () => ({}),
+  ceilingSeconds: 10,
   duringFault: async ({ hosts, health, actions }, host) =>
     (await noticed(health, 'not mirrored')) ?? leavesItToPeople({ hosts, standsBy: host }, actions.recover),
   holdSeconds: 15,

@@ -14,6 +14,7 @@ const drill: Drill = {
   wants: 'a host with the API of Neutron, and an instance',
   makeFault: ({ hosts }, host) => restartUnit({ hosts, host, unit: 'neutron-api.service' }),
   limits: () => ({}),
+  ceilingSeconds: 10,
   noFailures: ['instance-ping'],
   holdSeconds: 15,
   holdAtMostSeconds: 30,

@@ -14,6 +14,7 @@ const drill: Drill = {
   wants: 'a host with a conductor of Nova, and an instance',
   makeFault: ({ hosts }, host) => killUnit({ hosts, host, unit: 'nova-conductor.service' }),
   limits: () => ({}),
+  ceilingSeconds: 10,
   noFailures: ['instance-ping'],
   holdSeconds: 10,
   holdAtMostSeconds: 30,

@@ -17,6 +17,7 @@ const drill: Drill = {
   wants: "the leader of OVN's southbound database, and an instance",
   makeFault: ({ hosts }, host) => killUnit({ hosts, host, unit: 'ovn-ovsdb-server-sb.service' }),
   limits: () => ({}),
+  ceilingSeconds: 10,
   noFailures: ['instance-ping'],
   holdSeconds: 15,
   holdAtMostSeconds: 30,

@@ -24,7 +24,9 @@ export function headline(report: DrillReport): string {
   const of = (verdict: DrillResult['verdict']): number =>
     report.drills.filter((drill) => drill.verdict === verdict).length;
   if (total === 0) return 'No drill was run';
-  if (of('pass') === total) return total === 1 ? 'The drill passed' : `All ${total} drills passed`;
+  const tolerated = report.drills.filter((drill) => drill.tolerated !== undefined).length;
+  const caveat = tolerated === 0 ? '' : `, ${total === 1 ? 'but' : tolerated} only with the twins' tolerance`;
+  if (of('pass') === total) return `${total === 1 ? 'The drill' : `All ${total} drills`} passed${caveat}`;
   const parts = [
     of('fail') > 0 ? `${of('fail')} of ${total} drills failed` : `${of('pass')} of ${total} drills passed`,
     of('inconclusive') > 0 ? `${of('inconclusive')} inconclusive` : '',
@@ -39,7 +41,7 @@ function summary({ drills }: DrillReport): string {
     const [most = drill.probes.length === 0 ? '' : 'nothing'] = noticed(drill);
     return [
       `<a href="#${escape(drill.name)}">${escape(drill.title)}</a><small>${escape(drill.fault.target)}</small>`,
-      chip(drill.verdict),
+      `${chip(drill.verdict)}${drill.tolerated === undefined ? '' : "<small>only with the twins' tolerance</small>"}`,
       most,
       writes === undefined ? '' : `${count(writes.lostWrites ?? 0)} of ${count(writes.acknowledgedWrites ?? 0)}`,
       drill.probes.length === 0 ? '' : escape(drill.serviceRestoredBy),
