@@ -6,12 +6,13 @@ import type { Call } from './command.ts';
 import { eventOutput } from './event-output.ts';
 import { prepareRun } from './run-input.ts';
 import { imageFlags, imageFor } from './guest-image.ts';
-import type { ImageFlags } from './guest-image.ts';
+import { randomDrill, randomFlags, refuseMixedModes } from './drill-random.ts';
+import type { RandomFlags } from './drill-random.ts';
 import { DEFAULT_SPEC, isSpecPath } from './spec-argument.ts';
 import { bootsInstance, isUsualFor } from '../drills/drill.ts';
 import type { Drill } from '../drills/drill.ts';
 
-interface DrillFlags extends ImageFlags {
+interface DrillFlags extends RandomFlags {
   readonly list?: boolean;
   readonly strict?: boolean;
 }
@@ -26,22 +27,28 @@ const drillArgument = {
 
 export const drillCommand = command<DrillFlags, string[]>({
   brief: 'Inject faults and measure failover and downtime',
-  usage: '[--list] [--strict] [--lab] [--image FILE [--ssh-user NAME]] [SPEC [NAME...]]',
+  usage: '[--list] [--strict] [--lab] [--random] [--image FILE [--ssh-user NAME]] [SPEC [NAME...]]',
   description: [
     'Checks that the cluster is healthy, starts probes, injects a fault, removes it and waits for recovery. The',
     'measured downtime is compared with the availability targets of the spec and with the prediction. Writes HTML and',
     'JSON reports.',
     'On real servers it first shows what will be interrupted and asks. Exits 1 when a drill did not pass.',
+    'With --random it injects overlapping faults into the twins, and checks that no acknowledged write is lost, no',
+    'instance runs twice, no healthy host is fenced, and the cluster recovers unattended. Exits 1 when one of these is',
+    'violated or could not be observed.',
   ].join('\n'),
   examples: [
     { command: 'hastack drill --list', does: 'lists the drills' },
     { command: 'hastack drill --lab', does: 'all drills on the twins' },
     { command: 'hastack drill cluster.yaml vip-holder-off', does: 'one drill on the real servers' },
+    { command: 'hastack drill --random --seed 7 --for 1h', does: 'an hour of random faults on the twins' },
+    { command: 'hastack drill --random --faults 100', does: '100 random faults, with a new seed' },
   ],
   uses: ['lab', 'state', 'yes'],
   flags: {
     list: toggle('List the drills and what they do'),
     strict: toggle('Judge twins by the limits of real servers'),
+    ...randomFlags,
     ...imageFlags,
   },
   positional: { kind: 'array', parameter: drillArgument },
@@ -50,12 +57,14 @@ export const drillCommand = command<DrillFlags, string[]>({
 
 async function drill(call: Call<DrillFlags>, ...words: readonly string[]): Promise<number> {
   const { flags, world } = call;
+  const { spec, names } = splitWords(words);
+  refuseMixedModes(flags, [...names, ...(flags.list ? ['--list'] : []), ...(flags.strict ? ['--strict'] : [])]);
+  if (flags.random) return randomDrill(call, spec, programOf(call));
   if (flags.list) {
     const all = await allDrills();
     world.stdout.write(flags.json ? `${JSON.stringify(all.map(described))}\n` : listText(all));
     return 0;
   }
-  const { spec, names } = splitWords(words);
   const { TWIN_TOLERANCE, chosenDrills } = await import('./drill-options.ts');
   const chosen = names.length > 0 ? chosenDrills(names) : (await allDrills()).filter(({ total }) => total !== true);
   await confirmed(

@@ -40,7 +40,8 @@ export async function runDrills(run: DrillRun, soFar?: (report: DrillReport) => 
         soFar?.(report());
       }
     };
-    await withLedger(run, hosts, () => withQueue(run, hosts, all));
+    const publishes = run.drills.some(({ probes }) => probes.includes('rabbitmq-publish'));
+    await withLedger(run, hosts, () => (publishes ? withQueue(run, hosts, all) : all()));
   } finally {
     await hosts.close();
   }
@@ -52,7 +53,7 @@ export function allPassed(report: DrillReport): boolean {
   return report.drills.every((drill) => drill.verdict === 'pass');
 }
 
-async function withLedger(run: DrillRun, hosts: DrillHosts, work: () => Promise<void>): Promise<void> {
+export async function withLedger<T>(run: DrillRun, hosts: DrillHosts, work: () => Promise<T>): Promise<T> {
   const { members } = ledgerHosts(run);
   const { user, password, ca } = run.probes.targets.database;
   const account = { user, password, tls: ca !== undefined };
@@ -60,7 +61,7 @@ async function withLedger(run: DrillRun, hosts: DrillHosts, work: () => Promise<
   // The first member may be the one that is down: any of them does.
   await onAnyMember(members, (host) => prepareLedger(hosts, host, account));
   try {
-    await work();
+    return await work();
   } finally {
     await onAnyMember(members, (host) => dropLedger(hosts, host, account)).catch((error: unknown) => {
       const detail = error instanceof Error ? error.message : String(error);
@@ -69,13 +70,13 @@ async function withLedger(run: DrillRun, hosts: DrillHosts, work: () => Promise<
   }
 }
 
-async function withQueue(run: DrillRun, hosts: DrillHosts, work: () => Promise<void>): Promise<void> {
+export async function withQueue<T>(run: DrillRun, hosts: DrillHosts, work: () => Promise<T>): Promise<T> {
   const { queue } = run.probes.targets;
-  if (queue === undefined || !run.drills.some(({ probes }) => probes.includes('rabbitmq-publish'))) return work();
+  if (queue === undefined) return work();
   const members = Object.keys(queue.addresses);
   await onAnyMember(members, (host) => prepareQueue({ hosts, member: host, admin: queue.admin }, queue.target));
   try {
-    await work();
+    return await work();
   } finally {
     await onAnyMember(members, (host) => dropQueue({ hosts, member: host, admin: queue.admin }, queue.target)).catch(
       (error: unknown) => {

@@ -16,7 +16,7 @@ import { markDone } from '../phases/done-marks.ts';
 import { drillRun } from '../phases/drill-run.ts';
 import type { DrillOptions } from '../phases/drill-run.ts';
 import { probedInstance } from '../phases/probed-instance.ts';
-import type { ProbedInstance } from '../phases/probed-instance.ts';
+import type { InstanceNeeds, ProbedInstance } from '../phases/probed-instance.ts';
 import { withRun } from '../phases/run.ts';
 import type { Run, RunInput } from '../phases/run.ts';
 import { appendDrillHistory, readDrillHistory } from '../store/drill-history.ts';
@@ -47,7 +47,7 @@ export async function drillFlow(input: RunInput, options: DrillOptions): Promise
 }
 
 /** A cluster manager stays at work: what it does about a fault is what is measured. */
-async function whileLocked<T>(run: Run, act: (run: Run) => Promise<T>): Promise<T> {
+export async function whileLocked<T>(run: Run, act: (run: Run) => Promise<T>): Promise<T> {
   const hosts = drillHosts(run.engine.transport);
   const wish = { sessions: sessionsOn(hosts, run.desired.lockHosts), failsHosts: true, managerStays: true };
   try {
@@ -81,10 +81,10 @@ async function measure(run: Run, options: DrillOptions): Promise<DrillReport> {
 }
 
 /** Without one the drills of instances are refused, and the others are made. */
-async function instanceIfAny(
+export async function instanceIfAny(
   run: Run,
   bench: Bench,
-  drills: DrillOptions['drills'],
+  drills: readonly InstanceNeeds[],
 ): Promise<ProbedInstance | undefined> {
   try {
     return await probedInstance(run, bench, drills);

@@ -11,6 +11,8 @@ import { hasOwnKernel } from './prepare.ts';
 const QEMU = /^(qemu-system|qemu-kvm|kvm$)/;
 /** Stays free on this machine when a twin's memory is filled. */
 const MACHINE_RESERVE_MIB = 1536;
+/** For the filling process itself and its page tables. */
+const TWIN_RESERVE_MIB = 64;
 
 /** One line per process: its id, then its arguments. Undefined if the twin does not answer. */
 export async function qemuProcesses(lab: Lab, host: string): Promise<readonly string[] | undefined> {
@@ -31,7 +33,7 @@ export async function qemuProcesses(lab: Lab, host: string): Promise<readonly st
 /** MiB up to a container twin's memory limit. Undefined if it has no limit, or this machine would run out first. */
 export async function fillableMemory(lab: Lab, host: string): Promise<number | undefined> {
   const used = await memoryOf(lab.names.cgroup, host);
-  const free = Math.max(1, requireUp(lab).memoryMiB - used);
+  const free = Math.max(1, requireUp(lab).memoryMiB - used - TWIN_RESERVE_MIB);
   return used > 0 && free + MACHINE_RESERVE_MIB <= freemem() / 2 ** 20 ? free : undefined;
 }
 

@@ -24,6 +24,12 @@ describe('the nftables text of faults', () => {
     expect(rules({ kind: 'cut', host: 'ctl1', network: 'data' })).toBe(rules());
   });
 
+  it('drops what twins send to a dead BMC, and nothing else', () => {
+    expect(drops(rules({ kind: 'bmc-down', host: 'ctl1', address: '10.10.9.11', port: 443 }))).toEqual([
+      'ip daddr 10.10.9.11 tcp dport 443 drop',
+    ]);
+  });
+
   it('drops both directions between two groups, on all networks', () => {
     expect(drops(rules({ kind: 'partition', from: ['ctl1'], to: ['ctl2', 'ctl3'], oneWay: false }))).toEqual([
       'iifname { "ctl1.eno1", "ctl1.bond0" } oifname { "ctl2.eno1", "ctl2.bond0", "ctl3.eno1", "ctl3.bond0" } drop',

@@ -39,6 +39,8 @@ export interface DrillOptions {
   readonly command: string;
   /** What the probed instance boots; absent where the cloud has no images. */
   readonly image: GuestImage | undefined;
+  /** Also probe the single RabbitMQ of a DRBD pair. */
+  readonly mirroredBroker?: boolean;
 }
 
 const DRILL_ACCOUNT = 'hastack_drill';
@@ -77,7 +79,7 @@ export async function drillRun(
     transport: run.engine.transport,
     probes: {
       command: [...options.program, 'internal-probe'],
-      targets: { ...probeTargets(run), ...(instance && { instance: instance.reached }) },
+      targets: { ...probeTargets(run, options), ...(instance && { instance: instance.reached }) },
     },
     ...(instance && { instance: instance.place, moveInstance: instance.move, lease: instance.lease }),
     ...(members('ovn-central').length > 0 && { ovn: { members: members('ovn-central'), leads: leadsSouthbound() } }),
@@ -127,7 +129,7 @@ function vipOf(run: Run) {
   });
 }
 
-function probeTargets(run: Run): ProbeTargets {
+function probeTargets(run: Run, options: DrillOptions): ProbeTargets {
   const ctx = clusterContext(run.context);
   const vip = vipOf(run);
   const url = new URL(ctx.endpointUrl('identity', PROBED_VIP));
@@ -156,15 +158,15 @@ function probeTargets(run: Run): ProbeTargets {
       password: Buffer.from(run.engine.random(18)).toString('base64url'),
       ca: ctx.caCertificate(),
     },
-    ...queueTarget(run),
+    ...queueTarget(run, options),
     ...(dashboard !== undefined && { dashboard: { url: dashboard, trust: trustOf(run) } }),
   };
 }
 
 /** Messages go to the brokers' own addresses: there is no VIP in front of them. */
-function queueTarget(run: Run): Pick<ProbeTargets, 'queue'> {
+function queueTarget(run: Run, { mirroredBroker = false }: DrillOptions): Pick<ProbeTargets, 'queue'> {
   const ctx = clusterContext(run.context);
-  const members = ctx.members('rabbitmq');
+  const members = [...ctx.members('rabbitmq'), ...(mirroredBroker ? ctx.members('rabbitmq-mirrored') : [])];
   if (members.length === 0) return {};
   const password = Buffer.from(run.engine.random(18)).toString('base64url');
   const target = { port: AMQPS_PORT, user: DRILL_ACCOUNT, password, vhost: DRILL_ACCOUNT, ca: ctx.caCertificate() };

@@ -11,7 +11,7 @@ import { takeSteps } from '../operations/verify/engine.ts';
 import { VERIFY_STEPS } from '../operations/verify/steps.ts';
 import { COMPUTE_VERSION } from '../operations/verify/steps/instances.ts';
 import { awaitMoved, moveLive } from '../operations/verify/steps/migration.ts';
-import { neighboursStep } from '../operations/verify/steps/neighbours.ts';
+import { neighboursStep, writersStep } from '../operations/verify/steps/neighbours.ts';
 import { commandAt, instance, onInstance, outsideStep } from '../operations/verify/steps/reach.ts';
 import { attachStep, volumeStep } from '../operations/verify/steps/volume.ts';
 import { sh } from '../remote/shell.ts';
@@ -26,6 +26,11 @@ export interface ProbedInstance {
   readonly lease: () => Promise<string | undefined>;
 }
 
+export interface InstanceNeeds extends Pick<Drill, 'probes' | 'neighbours'> {
+  /** Hosts that should each run an instance with a volume. */
+  readonly writersOn?: readonly string[];
+}
+
 /** Quiet where the image has no udhcpc: other clients cannot ask without changing the instance's own address. */
 const ASK_FOR_LEASE = [
   'command -v udhcpc >/dev/null || exit 0',
@@ -34,7 +39,11 @@ const ASK_FOR_LEASE = [
 ].join('\n');
 
 /** With what these drills need of it. */
-export async function probedInstance(run: Run, bench: Bench, drills: readonly Drill[]): Promise<ProbedInstance> {
+export async function probedInstance(
+  run: Run,
+  bench: Bench,
+  drills: readonly InstanceNeeds[],
+): Promise<ProbedInstance> {
   const probes = new Set(drills.flatMap((drill) => drill.probes));
   const { emit, signal } = run.engine;
   const upToReached = VERIFY_STEPS.slice(0, VERIFY_STEPS.indexOf(outsideStep) + 1);
@@ -43,6 +52,7 @@ export async function probedInstance(run: Run, bench: Bench, drills: readonly Dr
     ...upToReached,
     ...(records || probes.has('instance-disk') ? [volumeStep, attachStep] : []),
     ...(records && drills.some(({ neighbours }) => neighbours === true) ? [neighboursStep] : []),
+    ...drills.flatMap(({ writersOn }) => (records && writersOn !== undefined ? [writersStep(writersOn)] : [])),
   ];
   const { steps, skipped } = await takeSteps({ bench, steps: wanted, emit, signal });
   signal?.throwIfAborted();

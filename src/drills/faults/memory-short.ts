@@ -22,6 +22,15 @@ while True:
         held.append(mmap.mmap(-1, spare * 512, flags=mmap.MAP_PRIVATE | mmap.MAP_POPULATE))
 `;
 
+/** Its parent exits when the memory is filled, which completes the start of a forking unit. */
+const FILLER = `import mmap, os, signal, sys
+held = mmap.mmap(-1, int(sys.argv[1]) << 20, flags=mmap.MAP_PRIVATE | mmap.MAP_POPULATE)
+if os.fork() == 0:
+    signal.pause()
+`;
+
+const RELEASE = sh`! systemctl cat ${UNIT} >/dev/null 2>&1 || systemctl stop ${UNIT}`;
+
 const MEMORY = `set -- $(awk '/^Mem(Total|Available):/ { print $2 }' /proc/meminfo)`;
 
 export function takeMemory(place: FaultPlace): Fault {
@@ -39,6 +48,17 @@ while ${MEMORY}; [ "$2" -gt $(($1 / 25)) ]; do
   [ "$(date +%s)" -lt "$deadline" ] || { echo "$2 KiB are still free" >&2; exit 1; }
   sleep 0.5
 done`,
-    heal: sh`! systemctl cat ${UNIT} >/dev/null 2>&1 || systemctl stop ${UNIT}`,
+    heal: RELEASE,
+  });
+}
+
+/** Takes a fixed amount: for a container twin, whose free memory the lab knows. */
+export function fillMemory(place: FaultPlace, mib: number): Fault {
+  return guardedFault(place, {
+    kind: 'memory-exhausted',
+    target: `memory/${place.host}`,
+    name: 'memory',
+    inject: sh`systemd-run --expand-environment=no --quiet --collect --unit=${UNIT} --service-type=forking --property=OOMScoreAdjust=1000 python3 -c ${FILLER} ${mib}`,
+    heal: RELEASE,
   });
 }

@@ -13,6 +13,8 @@ export interface UnitTarget {
   readonly hosts: DrillHosts;
   readonly host: string;
   readonly unit: string;
+  /** Healing a frozen or starved unit does not start it if it has died: that is left to the cluster. */
+  readonly unattended?: boolean;
 }
 
 /** SIGKILL to all of the unit's processes at once; systemd may restart it as its unit file says. */
@@ -46,10 +48,14 @@ export function restartUnit(target: UnitTarget): Fault {
 
 /** SIGSTOP: connections stay open and nothing answers, the worst a process can do to its clients. */
 export function freezeUnit(target: UnitTarget): Fault {
+  const ifDead =
+    target.unattended === true
+      ? sh`[ "$(systemctl show --property=MainPID --value ${target.unit})" = 0 ]`
+      : sh`systemctl start ${target.unit}`;
   return unitFault(target, {
     kind: 'unit-frozen',
     inject: freezeScript(target.unit),
-    heal: sh`systemctl kill --signal=SIGCONT ${target.unit} || systemctl start ${target.unit}`,
+    heal: `${sh`systemctl kill --signal=SIGCONT ${target.unit}`} || ${ifDead}`,
     guard: sh`systemctl kill --signal=SIGCONT ${target.unit}`,
   });
 }
@@ -66,7 +72,7 @@ export function starveUnit(target: UnitTarget): Fault {
   return unitFault(target, {
     kind: 'memory-exhausted',
     inject: starveScript(target.unit),
-    heal: `${free}\n${startScript(target.unit)}`,
+    heal: target.unattended === true ? free : `${free}\n${startScript(target.unit)}`,
     guard: free,
   });
 }

@@ -45,6 +45,8 @@ export type ProbeConfig =
       /** Of the members; the first one leads the queue. */
       readonly addresses: readonly string[];
       readonly queue: string;
+      /** How long confirmed messages may take to arrive at the end. */
+      readonly settleMs?: number;
     })
   | (HttpTiming & { readonly probe: 'dashboard-session'; readonly url: string; readonly login: KeystoneLogin })
   | (Timing & { readonly probe: 'instance-ping'; readonly address: string })

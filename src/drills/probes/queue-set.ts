@@ -6,6 +6,7 @@
 import type { Clock } from '../../model/clock.ts';
 import { amqpLink, type AmqpLink } from '../../net/amqp.ts';
 import { DeadlineError, withDeadline } from '../../net/deadline.ts';
+import { until } from '../quiet.ts';
 import type { ProbeConfig } from './config.ts';
 import type { WriteOutcome } from './write-set.ts';
 
@@ -37,16 +38,13 @@ export async function queueSet({ config, clock, connect = amqpLink }: QueueSetOp
   const open = (address: string) => connect(address, target);
   const publisher = keptLink({ addresses, clock, signal: stop.signal, open });
   await (await publisher.first).declareQuorumQueue(queue);
-  const consumer = keptLink({
-    addresses: [...addresses.slice(1), ...addresses.slice(0, 1)],
-    clock,
-    signal: stop.signal,
-    open: async (address) => {
-      const link = await open(address);
-      await link.consume(queue, (text) => received.set(Number(text), (received.get(Number(text)) ?? 0) + 1));
-      return link;
-    },
-  });
+  const subscribe = async (address: string): Promise<AmqpLink> => {
+    const link = await open(address);
+    await link.consume(queue, (text) => received.set(Number(text), (received.get(Number(text)) ?? 0) + 1));
+    return link;
+  };
+  const rotated = [...addresses.slice(1), ...addresses.slice(0, 1)];
+  const consumer = keptLink({ addresses: rotated, clock, signal: stop.signal, open: subscribe });
   await consumer.first;
   let next = 1;
   const missing = (): number => confirmed.filter((n) => !received.has(n)).length;
@@ -65,9 +63,14 @@ export async function queueSet({ config, clock, connect = amqpLink }: QueueSetOp
       return { n, outcome: 'acknowledged' };
     },
     settle: async () => {
-      const end = clock.monotonic() + SETTLE_MS;
-      // oxlint-disable-next-line no-await-in-loop
-      while (missing() > 0 && clock.monotonic() < end) await clock.sleep(100);
+      const wait = { clock, deadlineMs: (config.settleMs ?? SETTLE_MS) / 2, periodMs: 100 };
+      if (!(await until(wait, () => missing() === 0))) {
+        // A consumer that the broker has dropped must not look like lost messages.
+        consumer.current()?.close();
+        for (const address of addresses)
+          keptLink({ addresses: [address], clock, signal: stop.signal, open: subscribe });
+        await until(wait, () => missing() === 0);
+      }
       const duplicates = [...received.values()].filter((times) => times > 1).length;
       return { lost: missing(), duplicates };
     },

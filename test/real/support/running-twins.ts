@@ -5,7 +5,7 @@ import { run, until } from './lab-tools.ts';
 
 export const TWINS = process.env['HASTACK_TWINS'];
 export const SPEC = resolve(TWINS ?? '');
-const HASTACK = resolve(import.meta.dirname, '..', '..', '..', 'hastack');
+export const HASTACK = resolve(import.meta.dirname, '..', '..', '..', 'hastack');
 
 export async function hastack(...words: readonly string[]): Promise<string> {
   return (await run(HASTACK, words, { maxBuffer: 64 * 1024 * 1024 })).stdout;

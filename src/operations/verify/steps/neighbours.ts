@@ -23,24 +23,51 @@ export const neighboursStep: VerifyStep = {
         signal,
       });
     await Promise.all([tell(0, { HA_Priority: '10' }), tell(1, { HA_Enabled: 'False' })]);
-    // Nothing may still be made when the clean-up after a failure begins.
-    const made = await Promise.allSettled(NAMES.map(async (name) => neighbour(bench, bench.name(name), signal)));
-    bench.made.neighbours = made.map((each) => {
-      if (each.status === 'rejected') throw each.reason;
-      return each.value;
-    });
+    await bootNeighbours(
+      bench,
+      NAMES.map(() => instance(bench, 0).host),
+      signal,
+    );
     return `${NAMES.length} more on ${instance(bench, 0).host}, each with a volume`;
   },
 };
 
+/** For random drills: one such instance on each of up to four other hosts, so that a fault is likely to hit a writer. */
+export function writersStep(hosts: readonly string[]): VerifyStep {
+  return {
+    ...neighboursStep,
+    name: 'writers',
+    act: async (bench, signal) => {
+      const first = instance(bench, 0).host;
+      const others = hosts.filter((host) => host !== first).slice(0, NAMES.length);
+      await bootNeighbours(bench, others, signal);
+      return `an instance with a volume on ${[first, ...others].join(', ')}`;
+    },
+  };
+}
+
+async function bootNeighbours(bench: Bench, hosts: readonly string[], signal: AbortSignal): Promise<void> {
+  // Nothing may still be made when the clean-up after a failure begins.
+  const made = await Promise.allSettled(
+    hosts.map(async (to, index) => neighbour(bench, { name: bench.name(NAMES[index] ?? to), to }, signal)),
+  );
+  bench.made.neighbours = made.map((each) => {
+    if (each.status === 'rejected') throw each.reason;
+    return each.value;
+  });
+}
+
 /** Resolves with its floating address. Users cannot name a host, so the administrator moves it. */
-async function neighbour(bench: Bench, name: string, signal: AbortSignal): Promise<string> {
+async function neighbour(
+  bench: Bench,
+  { name, to }: { name: string; to: string },
+  signal: AbortSignal,
+): Promise<string> {
   const disks = [
     { source_type: 'image', destination_type: 'local', uuid: need(bench, 'imageId'), boot_index: 0 },
     { source_type: 'blank', destination_type: 'volume', volume_size: 1 },
   ];
   const { id, host, portId } = await boot(bench, { name, also: { block_device_mapping_v2: disks } }, signal);
-  const to = instance(bench, 0).host;
   if (host !== to) await moveLive(bench, { id, from: host, to }, signal);
   return floatingAddressFor(bench, portId, signal);
 }
