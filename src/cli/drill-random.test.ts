@@ -14,7 +14,7 @@ it.each([
 ])('refuses drill %s', async (words, message) => {
   const world = fakeWorld();
   expect(await runCli(['drill', '--lab', ...words.split(' ')], world)).toBe(2);
-  expect(world.written.stderr).toContain(message);
+  expect(world.printed.err).toContain(message);
 });
 
 it('replays with the seed, round and state of the run', async () => {
