@@ -48,6 +48,7 @@ keep_services_down() {
 
 echo 'set-up: packages this machine has not'
 need systemd-container systemd-nspawn 'twin hosts'
+need lxcfs lxcfs 'twins see their own memory limit'
 need mmdebstrap mmdebstrap 'the image twins are made of'
 need debian-archive-keyring /usr/share/keyrings/debian-archive-keyring.gpg 'checks what the image is made of'
 need nftables nft 'the networks of the lab'
@@ -103,6 +104,9 @@ apt update
 echo "set-up: apt-get install$missing"
 # shellcheck disable=SC2086
 apt install -y --no-install-recommends $missing
+case $missing in
+  *lxcfs*) as_root systemctl disable lxcfs >/dev/null 2>&1 || true ;;
+esac
 case $missing in
   *apt-cacher-ng*) as_root systemctl disable apt-cacher-ng >/dev/null 2>&1 || true ;;
 esac

@@ -61,6 +61,24 @@ while :; do
 done
 `;
 
+// LXCFS makes /proc/meminfo show the twin's limit and usage; without LXCFS or FUSE the twin sees the machine's memory.
+// nspawn resolves the source of a mount below /proc inside the container, hence two bind mounts.
+const MEMORY_VIEW = `
+view=$merged.lxcfs
+if command -v lxcfs >/dev/null && [ -c /dev/fuse ]; then
+  mkdir -p "$view"
+  setpriv --pdeathsig KILL lxcfs -f -p "$view.pid" "$view" >"$view.log" 2>&1 &
+  for _ in $(seq 100); do [ ! -e "$view/proc/meminfo" ] && kill -0 $! 2>/dev/null || break; sleep 0.1; done
+fi
+if grep -qs MemTotal "$view/proc/meminfo"; then
+  nspawn=$1
+  shift
+  set -- "$nspawn" "--bind=$(printf %s "$view" | sed 's/:/\\\\:/g')/proc/meminfo:/run/meminfo" --bind=/run/meminfo:/proc/meminfo "$@"
+else
+  echo "LXCFS is not available: this twin sees the memory of the whole machine"
+fi
+`;
+
 /**
  * Its root: disk, writable, merged, lower layers. What a twin has written outlives it in this machine's page cache, so its disk
  * need not wait for the machine's: barrier=0 makes an fsync sixteen times as fast, and a schema on three members of Galera has
@@ -69,6 +87,7 @@ done
 export const START_CONTAINER = `${BEGIN}
 disk=$1 writable=$2 merged=$3 lower=$4
 shift 4
+${MEMORY_VIEW}
 mount -o loop,noatime,barrier=0 "$disk" "$writable"
 rm -rf "$writable/work"
 mkdir -p "$writable/work"

@@ -1,4 +1,8 @@
-import { describe, expect, it } from 'vitest';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { labCluster } from '../../test/real/support/lab-cluster.ts';
 import { capabilityParameters } from './console.ts';
 import { twinGroupFiles } from './cgroup.ts';
@@ -6,7 +10,7 @@ import { buildProgress, mmdebstrapParameters } from './golden.ts';
 import { cacheConfiguration, packageProxyUrl } from './package-cache.ts';
 import { sshCommand, sshConfigForLab } from './ssh.ts';
 import { topologyOf } from './topology.ts';
-import { knownHosts, twinFiles } from './twin-files.ts';
+import { addBmcRoutes, knownHosts, twinFiles } from './twin-files.ts';
 
 const cluster = labCluster('unit', 71);
 const topology = topologyOf(cluster);
@@ -48,6 +52,18 @@ describe('the files of a twin', () => {
       '[Route]\nDestination=10.71.9.0/24\nGateway=10.71.0.254\n',
     );
     expect(files.get('/etc/systemd/network/10-bond0.network')?.content).not.toContain('[Route]');
+  });
+
+  it('gain the route to BMCs that are added later, once', () => {
+    const directory = mkdtempSync(join(tmpdir(), 'routes-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const path = join(directory, '10-eno1.network');
+    const complete = files.get('/etc/systemd/network/10-eno1.network')?.content ?? '';
+    writeFileSync(path, complete.slice(0, complete.indexOf('\n[Route]')));
+    const script = addBmcRoutes(cluster, host, topology).replaceAll('/etc/systemd/network', directory);
+    const run = (): string => execFileSync('sh', ['-c', `ip() { echo "$*"; }\n${script}`], { encoding: 'utf8' });
+    expect(run()).toContain('route replace 10.71.9.0/24 via 10.71.0.254 dev eno1');
+    expect([run(), readFileSync(path, 'utf8')]).toEqual(['', complete]);
   });
 
   it('name every address of a host in known_hosts, with the port where it is another', () => {

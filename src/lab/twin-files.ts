@@ -4,7 +4,8 @@
 import { outermost } from '../lib/cidr.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import { fullUnitName, HELD_DIRECTORY, HOLD_LINES, holdPath } from '../model/unit.ts';
-import type { Topology } from './topology.ts';
+import { sh } from '../remote/shell.ts';
+import type { Nic, Topology } from './topology.ts';
 
 export interface TwinFile {
   readonly path: string;
@@ -44,6 +45,25 @@ export function twinFiles(
   ];
 }
 
+/** A script that gives a running twin the routes to BMCs that were added after its disk was made. */
+export function addBmcRoutes(cluster: Cluster, host: Host, topology: Topology): string {
+  const steps = bmcRoutes(cluster, host, topology).flatMap(({ network, destination, gateway }) =>
+    topology.nics
+      .filter((nic) => nic.host === host.name && nic.networks.includes(network))
+      .map(
+        (nic) => sh`if ! grep -qxF ${`Destination=${destination}`} ${networkPath(nic)}; then
+  ip route replace ${destination} via ${gateway} dev ${nic.interface} proto static onlink
+  printf '\\n[Route]\\nDestination=%s\\nGateway=%s\\n' ${destination} ${gateway} >>${networkPath(nic)}
+fi`,
+      ),
+  );
+  return ['set -e', ...steps].join('\n');
+}
+
+function networkPath(nic: Nic): string {
+  return `/etc/systemd/network/10-${nic.interface}.network`;
+}
+
 function networkFiles(host: Host, topology: Topology, routes: readonly Route[]): readonly TwinFile[] {
   return topology.nics
     .filter((nic) => nic.host === host.name)
@@ -68,7 +88,7 @@ function networkFiles(host: Host, topology: Topology, routes: readonly Route[]):
           .filter((route) => nic.networks.includes(route.network))
           .flatMap((route) => ['', '[Route]', `Destination=${route.destination}`, `Gateway=${route.gateway}`]),
       ];
-      return text(`/etc/systemd/network/10-${nic.interface}.network`, `${lines.join('\n')}\n`);
+      return text(networkPath(nic), `${lines.join('\n')}\n`);
     });
 }
 

@@ -23,6 +23,7 @@ import { checkPrerequisites } from './prerequisites.ts';
 import { type TwinParts, labKey, prepareTwin, writeKnownHosts } from './prepare.ts';
 import { ensureSupervisor, stopSupervisor } from './supervisor.ts';
 import { initOf, plugIn, startTwin } from './twin.ts';
+import { addBmcRoutes } from './twin-files.ts';
 import { volumeGroupFiles } from './volume-group.ts';
 import { removeTwin } from './wipe.ts';
 
@@ -157,8 +158,20 @@ async function bootTwin(lab: Lab, host: string): Promise<void> {
     lab.progress({ stage: 'boot', message: `booted, but these units failed: ${boot.failed.join(', ')}`, host });
   }
   await createUser(lab, host);
+  await routeToBmcs(lab, host);
   const seconds = (lab.clock.monotonic() - started) / 1000;
   lab.progress({ stage: 'boot', message: `booted in ${seconds.toFixed(1)} s`, host });
+}
+
+async function routeToBmcs(lab: Lab, host: string): Promise<void> {
+  const { code, stderr } = await consoleRun(lab, host, addBmcRoutes(lab.cluster, twinOf(lab, host).host, lab.topology));
+  if (code === 0) return;
+  throw new HastackError({
+    code: 'environment',
+    message: `${host}: the route to the BMCs could not be added: ${stderr}`,
+    hint: 'run `hastack lab heal`, then `hastack lab up` again',
+    host,
+  });
 }
 
 /** The user that ssh logs in as, when it is not root: with sudo, as on the real hosts. */

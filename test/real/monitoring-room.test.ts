@@ -37,7 +37,10 @@ it.skipIf(TWINS === undefined)(
     }, 6 * MINUTES);
     const image = join(twins.directory, 'blank.raw');
     await writeFile(image, Buffer.alloc(2 ** 20));
-    const mib = Math.round(Number(await on('cmp1', `awk '/^MemTotal/ { print $2 }' /proc/meminfo`)) / 1024 / 2);
+    // The total that libvirt reports to Nova, which on a twin is not MemTotal.
+    const mib = Math.round(
+      Number(await on('cmp1', 'echo $(($(getconf _PHYS_PAGES) * $(getconf PAGESIZE)))')) / 2 ** 21,
+    );
     const room = async () => ask('hastack_instances_without_room == 0');
 
     await twins.apply(cloudWith(image, mib, ['one']));
