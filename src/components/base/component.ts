@@ -8,6 +8,7 @@ import { hostname } from '../../resources/hostname.ts';
 import { clockResources } from './clock.ts';
 import { hostsFile } from './hosts-file.ts';
 import { journal, kernelSettings, limits } from './kernel.ts';
+import { oomProtection } from './oom.ts';
 
 export default component({
   id: 'base',
@@ -31,6 +32,7 @@ function baseResources(ctx: HostContext): readonly Resource[] {
     directory({ path: '/usr/local/lib/hastack' }),
     ...kernelSettings(ctx),
     limits(ctx),
+    ...oomProtection(ctx),
     ...journal(ctx),
     ...clockResources(ctx),
   ];
