@@ -1,7 +1,12 @@
 // MariaDB with Galera: one writer (HAProxy keeps all clients on one member), every member a full copy.
 // Guarantees: formed once and never over data; a member starts at boot only into a living cluster; clients and
-// members speak TLS. On failure of a majority nothing writes until `hastack recover`.
+// members speak TLS. After a loss of quorum it recovers once every member is reachable (rejoin.sh).
 // Manual: https://galeracluster.com/library/documentation/
+import checkProgram from '#programs/galera/check.py';
+import gateProgram from '#programs/galera/gate.sh';
+import positionProgram from '#programs/galera/position.sh';
+import rejoinProgram from '#programs/galera/rejoin.sh';
+import { writeEnvFile } from '../../formats/env-file-write.ts';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -11,16 +16,16 @@ import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { databases } from '../shared/mariadb.ts';
 import { galeraBackup } from './backup.ts';
-import { CHECK_PORT, CHECK_SCRIPT, gateScript } from './check-script.ts';
 import { endpoint } from './endpoint.ts';
 import { galeraFailure } from './failure.ts';
 import { galeraGroup } from './members.ts';
 import { GALERA_PORT, galeraConf } from './my-cnf.ts';
 import { galeraRecovery } from './recovery.ts';
-import { rejoinScript } from './revive.ts';
+import { CHECK_PORT, programSettings } from './settings.ts';
 import { MARIADB_DROP_IN, REJOIN_SERVICE, REJOIN_TIMER, checkUnit } from './units.ts';
 
 const MARIADB = 'unit:mariadb';
+const LIBRARY = '/usr/local/lib/hastack';
 
 export default component({
   id: 'galera',
@@ -52,6 +57,8 @@ export default component({
   endpoints: [endpoint],
   steps: [
     { on: 'each', resources: memberResources },
+    // Restarting all checks at once would leave HAProxy without a backend.
+    { on: 'each', inTurn: true, resources: checkResources },
     { on: 'members', group: galeraGroup },
     { on: 'one', resources: databases },
   ],
@@ -76,46 +83,27 @@ function memberResources(ctx: HostContext): readonly Resource[] {
       tree: galeraConf(ctx),
       notifies: [MARIADB],
     }),
-    ...checkAndGate(ctx),
+    ...gateAndRejoin(ctx),
     unit('mariadb', { group: 'galera' }),
-    unit('hastack-galera-check'),
     unit('hastack-galera-rejoin.timer'),
   ];
 }
 
-/** What tells whether a member may be used, and when it may start. */
-function checkAndGate(ctx: HostContext): readonly Resource[] {
-  const checks = ctx.members('galera').map((host) => ctx.addressOf(host.name, 'internal'));
-  const own = ctx.address('internal');
-  const library = '/usr/local/lib/hastack';
+/** In an order that is safe on a running member: each file comes after those that it relies on. */
+function gateAndRejoin(ctx: HostContext): readonly Resource[] {
+  const members = ctx.members('galera').map((host) => ctx.addressOf(host.name, 'internal'));
   return [
     file({
-      path: `${library}/galera-check`,
-      content: CHECK_SCRIPT,
-      mode: '0755',
-      notifies: ['unit:hastack-galera-check'],
+      path: '/etc/hastack/galera.conf',
+      content: `# Written by hastack; local changes are overwritten.\n${writeEnvFile(programSettings(members, ctx.address('internal')))}`,
     }),
-    file({
-      path: `${library}/galera-gate`,
-      content: gateScript(checks.filter((address) => address !== own)),
-      mode: '0755',
-    }),
-    file({ path: `${library}/galera-rejoin`, content: rejoinScript(checks, own), mode: '0755' }),
+    file({ path: `${LIBRARY}/galera-position`, content: positionProgram }),
+    file({ path: `${LIBRARY}/galera-gate`, content: gateProgram, mode: '0755' }),
+    file({ path: `${LIBRARY}/galera-rejoin`, content: rejoinProgram, mode: '0755' }),
     configFile(ctx, {
       path: '/etc/systemd/system/mariadb.service.d/hastack.conf',
       format: 'systemd',
       tree: MARIADB_DROP_IN,
-    }),
-    configFile(ctx, {
-      path: '/etc/systemd/system/hastack-galera-check.service',
-      format: 'systemd',
-      tree: checkUnit(own, CHECK_PORT),
-      notifies: ['unit:hastack-galera-check'],
-    }),
-    configFile(ctx, {
-      path: '/etc/systemd/system/hastack-galera-rejoin.service',
-      format: 'systemd',
-      tree: REJOIN_SERVICE,
     }),
     configFile(ctx, {
       path: '/etc/systemd/system/hastack-galera-rejoin.timer',
@@ -123,5 +111,24 @@ function checkAndGate(ctx: HostContext): readonly Resource[] {
       tree: REJOIN_TIMER,
       notifies: ['unit:hastack-galera-rejoin.timer'],
     }),
+    configFile(ctx, {
+      path: '/etc/systemd/system/hastack-galera-rejoin.service',
+      format: 'systemd',
+      tree: REJOIN_SERVICE,
+    }),
+  ];
+}
+
+function checkResources(ctx: HostContext): readonly Resource[] {
+  const notifies = ['unit:hastack-galera-check'];
+  return [
+    file({ path: `${LIBRARY}/galera-check`, content: checkProgram, mode: '0755', notifies }),
+    configFile(ctx, {
+      path: '/etc/systemd/system/hastack-galera-check.service',
+      format: 'systemd',
+      tree: checkUnit(ctx.address('internal'), CHECK_PORT),
+      notifies,
+    }),
+    unit('hastack-galera-check'),
   ];
 }

@@ -1,8 +1,8 @@
-// How the database is offered: all clients on one member, found by galera-check (check-script.ts). The balancers ask it, or
+// How the database is offered: all clients on one member, found by galera-check (check.py). The balancers ask it, or
 // Keepalived where the members hold a VIP of their own.
 import type { ClusterContext, EndpointContribution } from '../../model/component.ts';
 import { ownVip } from '../shared/vips.ts';
-import { CHECK_PORT } from './check-script.ts';
+import { CHECK_PORT } from './settings.ts';
 
 /** Seconds a member must have been down before the sessions that it still has are cut (haproxy/stale-sessions.ts). */
 export const CUT_SESSIONS_AFTER = 2;

@@ -5,9 +5,9 @@
 // as primary, because a primary component may live where the operator's machine cannot reach it.
 import { TELL_ARRIVAL, parseArrival } from './arrival.ts';
 import type { Arrival } from './arrival.ts';
-import { CHECK_PORT } from './check-script.ts';
 import { GALERA_PORT } from './my-cnf.ts';
 import { READ_POSITION, RECOVERY_SECONDS } from './position.ts';
+import { CHECK_PORT } from './settings.ts';
 
 export const NO_CLUSTER = '00000000-0000-0000-0000-000000000000';
 

@@ -11,7 +11,7 @@ import { overriddenValues } from '../shared/timers.ts';
 import { vipCheckTimers } from '../shared/vip-check.ts';
 import { ownVip } from '../shared/vips.ts';
 import { CUT_SESSIONS_AFTER, endpoint, preferredWriter } from './endpoint.ts';
-import { EVS } from './my-cnf.ts';
+import { evsTimers } from './my-cnf.ts';
 
 export interface EvictionTimers {
   readonly suspect: number;
@@ -56,7 +56,7 @@ function eviction(ctx: ClusterContext): Interruption {
       },
     ],
     improve:
-      'nothing that is worth it: evs.suspect_timeout=PT1S saves half a second, and members that only stall are then put out',
+      'nothing that is worth it: evs.suspect_timeout=PT1S shortens the pause, but evicts members that only stall',
   };
 }
 
@@ -107,7 +107,7 @@ export function evictionTimers(ctx: Pick<ClusterContext, 'cluster'>): EvictionTi
   const lines = ['galera', 'mariadbd', 'mariadb', 'mysqld', 'server'].flatMap((section) =>
     overriddenValues(ctx, { file: 'my.cnf', section, option: 'wsrep_provider_options' }, mariadbName),
   );
-  if (lines.length === 0) return EVS;
+  if (lines.length === 0) return evsTimers(ctx.cluster);
   const all = lines.map((line) => {
     const { options } = parseProviderOptions(String(line));
     const given = (name: string): number | undefined =>

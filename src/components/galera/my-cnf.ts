@@ -1,5 +1,7 @@
 // MariaDB's option file for a Galera member. Timers come from measurements; a comment names each.
 // Manual: https://mariadb.com/kb/en/galera-cluster-system-variables/ and wsrep_provider_options.
+import { hostsWithRole, serviceHosts } from '../../model/cluster.ts';
+import type { Cluster } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { writeProviderOptions } from '../../formats/wsrep-provider-options.ts';
@@ -12,7 +14,7 @@ import { endpoint, preferredWriter } from './endpoint.ts';
 export const GALERA_PORT = 4567;
 
 /** Galera's failure detection, seconds. The failure rule reads the same numbers. */
-export const EVS = {
+const EVS = {
   /** Measured: writes stop for 2.5 s (median) when a host dies, 6.3 s with Galera's default of 5. */
   suspect: 2,
   inactive: 6,
@@ -20,7 +22,17 @@ export const EVS = {
   keepalive: 0.5,
   /** The default of 1 s is a whole step of the eviction; 0.3 s saves it and shortens rejoins. */
   joinRetrans: 0.3,
-} as const;
+};
+
+/**
+ * Hosts that also run instances stall for seconds under load, and evicting a stalled member can cost the quorum. They
+ * get Galera's default timeouts (docs/design/0036).
+ */
+export function evsTimers(cluster: Cluster): typeof EVS {
+  const members = serviceHosts(cluster, 'galera');
+  const hyperconverged = hostsWithRole(cluster, 'compute').some(({ name }) => members.includes(name));
+  return hyperconverged ? { ...EVS, suspect: 5, inactive: 15 } : EVS;
+}
 
 export function galeraConf(ctx: HostContext): ConfigTree {
   const address = ctx.address('replication');
@@ -47,7 +59,11 @@ export function galeraConf(ctx: HostContext): ConfigTree {
       ...donors(ctx),
       // The mysql system account over the local socket: no password to keep.
       wsrep_sst_auth: 'mysql:',
-      wsrep_provider_options: providerOptions(address, Number(ctx.options('galera')['gcache'] ?? 1024)),
+      wsrep_provider_options: providerOptions(
+        address,
+        Number(ctx.options('galera')['gcache'] ?? 1024),
+        evsTimers(ctx.cluster),
+      ),
     },
     sst: {
       encrypt: 3,
@@ -68,7 +84,7 @@ function donors(ctx: HostContext): OptionTable {
   return others.length === 0 ? {} : { wsrep_sst_donor: `${others.join(',')},` };
 }
 
-function providerOptions(address: string, gcache: number): string {
+function providerOptions(address: string, gcache: number, evs: typeof EVS): string {
   return writeProviderOptions({
     'gmcast.listen_addr': `ssl://${address}:${GALERA_PORT}`,
     'socket.ssl': 'yes',
@@ -77,10 +93,10 @@ function providerOptions(address: string, gcache: number): string {
     'socket.ssl_key': `${TLS_DIRECTORY}/galera.key`,
     // Writes of an hour or two: a host that reboots comes back by IST, not by a full copy.
     'gcache.size': `${gcache}M`,
-    'evs.suspect_timeout': `PT${EVS.suspect}S`,
-    'evs.inactive_timeout': `PT${EVS.inactive}S`,
-    'evs.inactive_check_period': `PT${EVS.checkPeriod}S`,
-    'evs.keepalive_period': `PT${EVS.keepalive}S`,
-    'evs.join_retrans_period': `PT${EVS.joinRetrans}S`,
+    'evs.suspect_timeout': `PT${evs.suspect}S`,
+    'evs.inactive_timeout': `PT${evs.inactive}S`,
+    'evs.inactive_check_period': `PT${evs.checkPeriod}S`,
+    'evs.keepalive_period': `PT${evs.keepalive}S`,
+    'evs.join_retrans_period': `PT${evs.joinRetrans}S`,
   });
 }

@@ -14,6 +14,7 @@ import { copyOf, isUp, NO_CLUSTER } from './evidence.ts';
 import type { GaleraEvidence, Position } from './evidence.ts';
 import { joinPrimary } from './recovery-join.ts';
 import { bootstrapStep, joinStep, setAsideStep, stopStep } from './recovery-steps.ts';
+import { SETTLE_SECONDS, SILENT_SECONDS } from './settings.ts';
 
 type View = HostView<GaleraEvidence>;
 type Read = Extract<View, { readonly read: true }>;
@@ -23,10 +24,6 @@ export interface GaleraMembers {
   readonly addresses: ReadonlyMap<string, string>;
 }
 
-/** Members that see each other anew form a primary component by themselves, or never. */
-const SETTLE_SECONDS = 15;
-/** One that runs and answers nothing may only be slow, and serve. */
-const SILENT_SECONDS = 60;
 /** InnoDB's crash recovery; a run that was killed may have started it. */
 const START_SECONDS = 300;
 

@@ -5,6 +5,7 @@ import { KEPT_TEXT, PRUNE_KEPT, TIME } from '../../resources/kept-scripts.ts';
 import { startUnitScript } from '../../resources/unit-scripts.ts';
 import { startMember } from './arrival.ts';
 import { MARK_SCRIPT } from './formation.ts';
+import { HANDS_OFF_SCRIPT } from './position.ts';
 
 const JOIN_SECONDS = 240;
 const BOOTSTRAP_SECONDS = 300;
@@ -18,8 +19,13 @@ stop_mariadb() {
 }
 `;
 
+/** Spares a member that has healed since it was read. Otherwise automatic recovery leaves the rest to `recover`. */
 export function stopStep(host: string, why = 'which serves nothing'): RecoveryStep {
-  return { host, does: `stop MariaDB, ${why}`, script: { timeout: 120, text: `${STOP}stop_mariadb` } };
+  const text = `${STOP}
+if timeout 5 mariadb -N -e "SHOW GLOBAL STATUS LIKE 'wsrep_ready'" 2>/dev/null | grep -qw ON; then exit 0; fi
+${HANDS_OFF_SCRIPT}
+stop_mariadb`;
+  return { host, does: `stop MariaDB, ${why}`, script: { timeout: 120, text } };
 }
 
 /**
@@ -43,7 +49,7 @@ if ! pgrep -x mariadbd >/dev/null; then
   ${identity}
   install -d -o mysql -g mysql -m 755 /run/mysqld
   ${MARK_SCRIPT}
-${fresh ? "else echo 'mariadbd runs here meanwhile' >&2; exit 1\n" : '# The members have begun by themselves (revive.ts), with the same copy.\n'}fi
+${fresh ? "else echo 'mariadbd runs here meanwhile' >&2; exit 1\n" : '# The members have begun by themselves (rejoin.sh), with the same copy.\n'}fi
 ${startUnitScript({ name: 'mariadb', startTimeout: BOOTSTRAP_SECONDS })}`,
     },
   };

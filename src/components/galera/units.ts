@@ -2,6 +2,7 @@
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import { MARK } from './formation.ts';
 import { HANDS_OFF, POSITION } from './position.ts';
+import { SINCE, STATE } from './settings.ts';
 
 /**
  * A stuck joiner must not hold up a stop for 15 minutes; InnoDB survives the SIGKILL.
@@ -13,7 +14,8 @@ export const MARIADB_DROP_IN: ConfigTree = {
   Service: {
     ExecCondition: '+/usr/local/lib/hastack/galera-gate',
     EnvironmentFile: `-${MARK}`,
-    ExecStartPre: `+/bin/rm -f ${POSITION} ${HANDS_OFF}`,
+    // With gvwstate.dat, two joiners could restore their old Primary component beside a newly bootstrapped one (pc.recovery).
+    ExecStartPre: `+/bin/rm -f ${POSITION} ${STATE} ${SINCE} ${HANDS_OFF} /var/lib/mysql/gvwstate.dat`,
     ExecStartPost: ['', `+/bin/rm -f ${MARK}`],
     TimeoutStopSec: '120',
     SendSIGKILL: 'yes',
@@ -38,17 +40,17 @@ export function checkUnit(address: string, port: number): ConfigTree {
   };
 }
 
-/** systemd forgets why a unit did not start unless another one names it. Under Pacemaker no target does. */
+const REJOIN = 'Rejoin the Galera cluster, or recover it when all members are reachable';
+
+/** Not ordered after MariaDB: it must also run while a start hangs. */
 export const REJOIN_SERVICE: ConfigTree = {
-  Unit: {
-    Description: 'Start MariaDB once a peer is in a primary component, or all are back',
-    After: 'mariadb.service',
-  },
+  Unit: { Description: REJOIN },
   Service: { Type: 'oneshot', ExecStart: '/usr/local/lib/hastack/galera-rejoin' },
 };
 
 export const REJOIN_TIMER: ConfigTree = {
-  Unit: { Description: 'Start MariaDB once a peer is in a primary component, or all are back' },
+  // systemd forgets why a unit did not start unless another one names it. Under Pacemaker no target does.
+  Unit: { Description: REJOIN, Before: 'mariadb.service' },
   Timer: { OnActiveSec: '5s', OnUnitInactiveSec: '5s', AccuracySec: '1s' },
   Install: { WantedBy: 'timers.target' },
 };
