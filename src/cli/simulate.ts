@@ -58,7 +58,7 @@ function parseFailures(text: string): 1 | 2 {
 
 async function runSimulate(call: Call<SimulateFlags>, spec: string): Promise<number> {
   const { flags, world, color } = call;
-  const [{ loadSpec }, { requirePlanned }, { simulateCluster }, { printable }] = await Promise.all([
+  const [{ loadSpec }, { requirePlanned }, { declaredInstances, simulateCluster }, { printable }] = await Promise.all([
     import('../spec/load.ts'),
     import('../spec/check.ts'),
     import('../phases/simulate.ts'),
@@ -74,6 +74,7 @@ async function runSimulate(call: Call<SimulateFlags>, spec: string): Promise<num
     // On the page two things can be failed at once.
     failures: flags.failures ?? (flags.html === undefined ? 1 : 2),
     all: flags.all ?? false,
+    declared: declaredInstances(loaded.cloudFiles),
   });
   await writeFiles(call, report);
   if (flags.json) world.stdout.write(`${JSON.stringify(report, null, 2)}\n`);

@@ -69,6 +69,15 @@ export interface FailureRule {
   readonly dataDisk?: boolean;
   /** Another member takes over only when the lost host is known to be off. */
   readonly fenced?: boolean;
+  /** Members whose share no other member can take over, with the cause and the fix. */
+  readonly pinned?: { readonly hosts: readonly string[]; readonly why: string; readonly improve: string } | undefined;
+  /** By host: it counts as isolated when it loses all of these networks, unless they are all down for every host. */
+  readonly heartbeats?: ReadonlyMap<string, readonly NetworkUse[]>;
+  /** Replaces the generic explanation when too few members are left. */
+  readonly whenAllLost?: string;
+  /** It describes a deployed service that has no rule in a component. A promise that depends on it can be broken in
+   * `simulate`, but does not block deployment: see simulate/gating-model.ts. */
+  readonly advisory?: boolean;
   /** Things outside of the cluster that it cannot work without: `nfs`, `uplink`. */
   readonly externals?: readonly string[];
   /** Its capabilities are touched only by a fault that hits one of its own members. */

@@ -1,6 +1,7 @@
 // What `simulate` answers: for every failure and every capability what it costs and why. The JSON of the command
 // is this document; the terminal, the page and the drawing are renderings of it.
 import type { Capability } from './capability.ts';
+import type { EvacuationOutcome } from './evacuation.ts';
 import type { Seconds } from './seconds.ts';
 
 export type CapabilityState = 'unaffected' | 'interrupted' | 'down';
@@ -31,7 +32,7 @@ export interface Scenario {
   readonly failed: readonly string[];
   /** How many failures have this effect. */
   readonly count: number;
-  /** The first of them. */
+  /** The first of them. A link that carries several VLANs counts once, and is listed under each network's name. */
   readonly members: readonly (readonly string[])[];
   readonly capabilities: CapabilityEffects;
 }
@@ -85,6 +86,18 @@ export interface CapacityAfter {
   readonly fillAtMost: number;
 }
 
+/** `image` also covers instances that boot from a volume and have an ephemeral disk. */
+export type InstanceKind = 'image' | 'volume' | 'opted-out';
+
+export interface InstanceOutcome {
+  /** Any one of these compute hosts: `host/cmp1`. */
+  readonly failed: readonly string[];
+  readonly kind: InstanceKind;
+  readonly outcome: EvacuationOutcome;
+  /** Instances of this kind under `cloud:`, as PROJECT/NAME. */
+  readonly declared: readonly string[];
+}
+
 export interface TopologyHost {
   readonly name: string;
   readonly roles: readonly string[];
@@ -126,6 +139,7 @@ export interface SimulationReport {
   readonly availability: Readonly<Partial<Record<Capability, AvailabilityEstimate>>>;
   readonly assumptions: readonly Assumption[];
   readonly brokenPromises: readonly BrokenPromise[];
+  readonly instances: readonly InstanceOutcome[];
   readonly capacity: readonly CapacityAfter[];
   /** Promised or expected, but this cluster cannot give it even when nothing fails. */
   readonly notOffered: readonly { readonly capability: Capability; readonly why: string }[];

@@ -2,6 +2,7 @@
 // Other languages than English have theirs in the texts of the console.
 import type { Capability } from './capability.ts';
 import type { ProbeName } from './drill.ts';
+import type { EvacuationOutcome } from './evacuation.ts';
 
 export const CAPABILITY_WORDS: Readonly<Record<Capability, string>> = {
   identity: 'logging in',
@@ -18,6 +19,20 @@ export const CAPABILITY_WORDS: Readonly<Record<Capability, string>> = {
   metering: 'metrics',
   'load-balancer': 'making load balancers',
   'instance-survival': 'the instances on it',
+};
+
+/** Follows a count or a kind of instances. */
+export const EVACUATION_WORDS: Readonly<Record<EvacuationOutcome, string>> = {
+  'no-instance-ha': 'would stay down: instance HA is off',
+  'no-fencing': 'would stay down: the host cannot be fenced',
+  'local-disk': 'would stay down: local disk',
+  'no-capacity': 'would stay down: no capacity elsewhere',
+  'evacuation-blocked': 'would stay down: too few services or hosts left to evacuate',
+  'lvm-volume': 'would stay down if an attached LVM volume is on this host',
+  'not-evacuable': 'would stay down: paused, rescued, migrating or busy',
+  'opted-out': 'would stay down: opted out of instance HA',
+  rebuilt: 'would be rebuilt on another host, losing all local data',
+  reboots: 'would reboot on another host',
 };
 
 /** What a probe does for users, in a word or two. */

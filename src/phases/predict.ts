@@ -18,16 +18,17 @@ const NO_IDENTITY: Identity = { secrets: new Map(), certificates: new Map(), caC
 
 /** `planned`: the cluster with every service its spec asks for, whether this version deploys it or not. */
 export function predictedFailures(planned: Cluster, registry: readonly Component[]): FailureModel {
+  return failureModel(planned, plannedRules(planned, registry));
+}
+
+export function plannedRules(planned: Cluster, registry: readonly Component[]): readonly PlacedRule[] {
   const deployed = deployedComponents(planned, registry);
   const rules = new Map<string, readonly PlacedRule[]>();
   for (const each of deployed) {
     const service = each.component.service ?? each.component.id;
     rules.set(service, [...(rules.get(service) ?? []), ...placedRules(planned, deployed, each)]);
   }
-  return failureModel(
-    planned,
-    clusterRules({ cluster: planned, deployed: rules, silentServer: silentServer({ cluster: planned }) }),
-  );
+  return clusterRules({ cluster: planned, deployed: rules, silentServer: silentServer({ cluster: planned }) });
 }
 
 type Placed = FailureRule & Pick<PlacedRule, 'hosts'>;

@@ -214,10 +214,23 @@ describe('pacemaker-all: no address waits for fencing, instances do', () => {
     'process/ctl1/haproxy → identity 0.25',
     // Silent at two looks and off by its board, 7; fenced, 5; started elsewhere, 16; booted, 20.
     'host/cmp1 → instance-survival 45, east-west ok',
+    // A remote node is monitored over the internal network only, and is fenced without it.
+    'nic/cmp1/data → instance-survival 63.5',
+    'nic/cmp1/management → instance-survival ok',
+    'nic/cmp1/data + external/bmc-cmp1 → instance-survival part',
     'host/cmp1 + external/bmc-cmp1 → instance-survival part',
     'host/cmp1 + host/cmp2 → instance-survival down',
     'external/operator → identity ok',
   ]);
+});
+
+describe('pacemaker-all with three compute hosts: no evacuation when most are lost', () => {
+  const cmp3 = 'cmp3: { roles: [compute], addresses: { management: 10.10.1.33, data: 10.10.10.33 } }';
+  table(
+    'pacemaker-all',
+    ['host/cmp1 → instance-survival 45', 'host/cmp1 + host/cmp2 → instance-survival down'],
+    [['\nhosts:\n', `\nhosts:\n  ${cmp3}\n`]],
+  );
 });
 
 describe('two-node-drbd: everything active on srv1, the internal VIP on srv2', () => {
@@ -235,9 +248,9 @@ describe('two-node-drbd: everything active on srv1, the internal VIP on srv2', (
     'rack/r1 → identity down',
     'nic/srv1/management → identity 0.532',
     // DRBD 3, both ask the quorum device 8, fencing 5, mirror 7 and 3, MariaDB 5.
-    'nic/srv1/data → identity 31',
+    'nic/srv1/data → identity 31, instance-survival 142.5',
     // The other server has no say in it: writes wait for DRBD, 3, and for Pacemaker, 1.
-    'nic/srv2/data → identity 4',
+    'nic/srv2/data → identity 4, instance-survival ok',
     // Nobody can say whose link is cut, or nobody can switch that server off.
     'nic/srv1/data + host/tie1 → identity down',
     'nic/srv2/data + host/tie1 → identity 4',

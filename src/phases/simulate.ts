@@ -5,15 +5,31 @@ import type { Capability } from '../model/capability.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { Finding } from '../model/finding.ts';
 import type { Position } from '../model/error.ts';
-import type { SimulationReport } from '../model/simulation.ts';
+import type { BrokenPromise, SimulationReport } from '../model/simulation.ts';
 import { adviceFor } from '../simulate/advice.ts';
+import { gatingModel } from '../simulate/gating-model.ts';
+import type { DeclaredInstance } from '../simulate/instance-outcomes.ts';
 import { simulate } from '../simulate/simulate.ts';
 import type { SimulationOptions } from '../simulate/simulate.ts';
 import { whatIf } from '../simulate/what-if.ts';
-import { predictedFailures } from './predict.ts';
+import type { CloudFile } from '../spec/cloud/objects.ts';
+import { plannedRules, predictedFailures } from './predict.ts';
 
 export function simulateCluster(planned: Cluster, options: SimulationOptions): SimulationReport {
   return simulate(predictedFailures(planned, COMPONENTS), options);
+}
+
+/** A course's instance is named once, not once per student. */
+export function declaredInstances(files: readonly CloudFile[]): readonly DeclaredInstance[] {
+  return files
+    .flatMap(({ spec }) => [...Object.entries(spec.projects ?? {}), ...Object.entries(spec.courses ?? {})])
+    .flatMap(([owner, { instances }]) =>
+      Object.entries(instances ?? {}).map(([name, { volume, properties }]) => ({
+        name: `${owner}/${name}`,
+        bootsFromVolume: volume !== undefined,
+        metadata: properties ?? {},
+      })),
+    );
 }
 
 /** Told by the rules of the spec, which know their members from it. */
@@ -48,15 +64,28 @@ export function pairFindings(planned: Cluster, at: Position): readonly Finding[]
 
 /** `positionOf`: where the spec promises this capability. */
 export function promiseFindings(planned: Cluster, positionOf: (capability: string) => Position): readonly Finding[] {
-  return simulateCluster(planned, { failures: 1 }).brokenPromises.map((broken) => ({
+  const { brokenPromises } = simulateCluster(planned, { failures: 1 });
+  const blocking = brokenPromises.some(isCritical) ? blockingPromises(planned) : [];
+  const blocks = ({ capability, survives }: BrokenPromise): boolean =>
+    blocking.some((each) => each.capability === capability && each.survives === survives);
+  return brokenPromises.map((broken) => ({
     rule: 'simulate.promise-broken',
-    severity: broken.severity,
+    severity: blocks(broken) ? broken.severity : 'warning',
     impact: `${broken.capability} is away longer than promised.`,
     message: broken.message,
     at: positionOf(broken.capability),
     remediation: broken.remediation,
     source: 'hastack simulate',
   }));
+}
+
+function blockingPromises(planned: Cluster): readonly BrokenPromise[] {
+  const model = gatingModel(planned, plannedRules(planned, COMPONENTS));
+  return simulate(model, { failures: 1 }).brokenPromises.filter(isCritical);
+}
+
+function isCritical({ severity }: BrokenPromise): boolean {
+  return severity === 'critical';
 }
 
 /** What no user can do while this host is off. */

@@ -8,6 +8,7 @@ import type { CapabilityEffect, Scenario, SimulationReport } from '../model/simu
 import { CAPABILITY_WORDS } from '../model/user-words.ts';
 import { SCRIPT, STYLE } from './simulation-page.ts';
 import { simulationMap } from './simulation-map.ts';
+import { INSTANCES_HEADING, instanceRows } from './simulation-instances.ts';
 import { pairsOfFailures } from './simulation-pairs.ts';
 import { folded, worstFirst } from './simulation-rows.ts';
 import { becauseText, cellText, minutesText, percent, sumText } from './simulation-words.ts';
@@ -28,6 +29,7 @@ export function simulationHtml(report: SimulationReport): string {
       live(report),
       points(report),
       promises(report),
+      instances(report),
       matrix(report),
       cuts(report),
       estimate(report),
@@ -110,6 +112,11 @@ function promises({ brokenPromises: all }: SimulationReport): string {
     `${escape(message)}<small>${escape(remediation)}</small>`,
   ]);
   return section('Promises of the spec', ['', 'What is not kept, and what to add'], rows);
+}
+
+function instances(report: SimulationReport): string {
+  const rows = instanceRows(report).map((cells) => cells.map((text) => escape(text)));
+  return section(INSTANCES_HEADING, ['Failure', 'Instances', 'Outcome'], rows);
 }
 
 function cuts(report: SimulationReport): string {

@@ -3,9 +3,11 @@
 // row which failures it stands for, and to every cell why.
 import { indent, plural, table } from '../lib/text.ts';
 import type { Because, SimulationReport } from '../model/simulation.ts';
+import { INSTANCES_HEADING, instanceRows } from './simulation-instances.ts';
 import { pairsOfFailures } from './simulation-pairs.ts';
 import { foldedNames, matrixRows, worstFirst } from './simulation-rows.ts';
 import { becauseText, columnName, minutesText, percent, sumText } from './simulation-words.ts';
+import { printable } from './style.ts';
 import type { Style } from './style.ts';
 
 export interface TextOptions {
@@ -18,6 +20,7 @@ export function simulationText(report: SimulationReport, { style, verbose }: Tex
     headline(report, style),
     points(report, style),
     promises(report, style),
+    instances(report, style),
     matrix(report, style),
     verbose ? reasons(report, style) : '',
     pairs(report, style),
@@ -31,10 +34,16 @@ export function simulationText(report: SimulationReport, { style, verbose }: Tex
 }
 
 /** The first lines have left the screen by now. */
-function summary({ singlePointsOfFailure: alone, brokenPromises }: SimulationReport, verbose: boolean): string {
+function summary(
+  { singlePointsOfFailure: alone, brokenPromises, instances: outcomes }: SimulationReport,
+  verbose: boolean,
+): string {
   const broken = brokenPromises.filter(({ severity }) => severity === 'critical').length;
   return [
     `In short: ${plural(alone.length, 'single point')} of failure, ${plural(broken, 'broken promise')}; they are told first.`,
+    ...(outcomes.some(({ kind, outcome }) => kind !== 'opted-out' && outcome !== 'reboots')
+      ? [`Not all instances survive the loss of their host: see "${INSTANCES_HEADING}".`]
+      : []),
     ...(verbose ? [] : ['Why each cell says what it says: --verbose, or --html FILE for a page to click through.']),
   ].join('\n');
 }
@@ -113,6 +122,11 @@ function promises({ brokenPromises: all }: SimulationReport, style: Style): stri
     return `  ${label} ${message}\n    ${remediation}`;
   });
   return `${style.bold('Promises')}\n${lines.join('\n')}`;
+}
+
+function instances(report: SimulationReport, style: Style): string {
+  const rows = instanceRows(report).map((cells) => cells.map((text) => printable(text)));
+  return rows.length === 0 ? '' : `${style.bold(INSTANCES_HEADING)}\n${indent(table(rows))}`;
 }
 
 const SHOWN_PAIRS = 4;

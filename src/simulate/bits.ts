@@ -22,9 +22,21 @@ function attached(cluster: Cluster, host: Host): readonly string[] {
   return cluster.networks.map(({ name }) => name).filter((name) => host.interfaces[name] !== undefined);
 }
 
-/** Networks on one interface are cut together: the first of them gives the interface its name. */
+/** Networks on one link are cut together: the first of them gives the link its name. */
 export function interfaceElement(cluster: Cluster, host: Host, network: string): string {
-  return attached(cluster, host).find((name) => host.interfaces[name] === host.interfaces[network]) ?? network;
+  return attached(cluster, host).find((name) => linkOf(host, name) === linkOf(host, network)) ?? network;
+}
+
+/** The other networks on this one's link that have a VLAN interface of their own. */
+export function siblingVlans(cluster: Cluster, host: Host, network: string): readonly string[] {
+  return attached(cluster, host).filter(
+    (name) => host.interfaces[name] !== host.interfaces[network] && linkOf(host, name) === linkOf(host, network),
+  );
+}
+
+/** `bond0` of `bond0.20`. */
+function linkOf({ interfaces }: Host, network: string): string | undefined {
+  return interfaces[network]?.replace(/(?:\.\d+)+$/, '');
 }
 
 /** What any of its failures does to a host. All bits of a mask together have the effect; any mask suffices. */

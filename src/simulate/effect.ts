@@ -23,7 +23,7 @@ export interface Slowest {
   readonly together: Slowest[];
 }
 
-export type LossReason = 'members' | 'external' | 'unfenced' | 'part' | 'stranded';
+export type LossReason = 'members' | 'external' | 'unfenced' | 'pinned' | 'part' | 'stranded';
 
 export interface Loss {
   readonly id: number;

@@ -2,7 +2,7 @@
 // A name with a third or fourth part says how: `host/ctl1/isolated` lives without any network, and
 // `process/ctl1/keystone/frozen` is there and does not answer. Pure; the order is that of the spec.
 import type { Cluster, Host } from '../model/cluster.ts';
-import { bitAllocator, domainLegs, interfaceElement } from './bits.ts';
+import { bitAllocator, domainLegs, interfaceElement, siblingVlans } from './bits.ts';
 import type { BitOf } from './bits.ts';
 import type { ModelNode } from './model.ts';
 
@@ -13,11 +13,17 @@ export interface ElementHit {
 
 export interface Element {
   readonly name: string;
+  /** Other names of the same failure: those of the other VLANs on a link. */
+  readonly aliases?: readonly string[];
   /** For rates: `host`, `nic`, `bond`, `process`, `frozen`, `rack`, `external` ... */
   readonly kind: string;
   readonly hits: readonly ElementHit[];
   /** Index into the model's externals; -1: nothing outside. */
   readonly external: number;
+}
+
+export function namesOf({ name, aliases = [] }: Element): readonly string[] {
+  return [name, ...aliases];
 }
 
 /** Bits are numbered by the order of asking, so everybody who needs them asks through here, in this order. */
@@ -65,13 +71,14 @@ function hostElements({ cluster, nodes, bit }: Input, host: Host, index: number)
     ...cluster.networks
       .filter(({ name: network }) => host.interfaces[network] !== undefined)
       .filter(({ name: network }) => interfaceElement(cluster, host, network) === network)
-      .map(({ name: network }) =>
-        one(
+      .map(({ name: network }) => ({
+        ...one(
           `nic/${name}/${network}`,
           host.interfaces[network]?.startsWith('bond') === true ? 'bond' : 'nic',
           bit(`nic/${network}`),
         ),
-      ),
+        aliases: siblingVlans(cluster, host, network).map((other) => `nic/${name}/${other}`),
+      })),
     one(`disk/${name}/system`, 'disk', bit('disk')),
     ...(dataDisk ? [one(`disk/${name}/data`, 'disk', bit('data-disk'))] : []),
     ...(host.bmc === undefined ? [] : [one(`external/bmc-${name}`, 'bmc', bit('bmc'))]),

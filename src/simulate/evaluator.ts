@@ -31,6 +31,7 @@ interface Standing {
   lost: number;
   stranded: number;
   unfenced: number;
+  pinned: number;
   external: boolean;
   slowest: Slowest | undefined;
   slowestForReaders: Slowest | undefined;
@@ -40,6 +41,7 @@ const UNTOUCHED = {
   lost: 0,
   stranded: 0,
   unfenced: 0,
+  pinned: 0,
   external: false,
   slowest: undefined,
   slowestForReaders: undefined,
@@ -124,6 +126,7 @@ export class Evaluator {
     if (hit.lost) standing.lost += count;
     if (hit.stranded) standing.stranded += count;
     if (hit.unfenced) standing.unfenced += count;
+    if (hit.pinned) standing.pinned += count;
     standing.slowest = this.#book.slower(standing.slowest, hit.slowest);
     standing.slowestForReaders = this.#book.slower(standing.slowestForReaders, hit.slowestForReaders);
   }
@@ -154,13 +157,13 @@ export class Evaluator {
     return standing?.failure === this.#failure && standing.lost > 0;
   }
 
-  #lossOf(node: ModelNode, { lost, stranded, unfenced, external }: Standing): Loss | undefined {
+  #lossOf(node: ModelNode, { lost, stranded, unfenced, pinned, external }: Standing): Loss | undefined {
     const all = node.members.length;
     if (external) return this.#book.loss(node.index, 'external', 1);
     if (all - lost < node.needed) return this.#book.loss(node.index, 'members', 1);
     const { serves } = node.rule;
     const parts: readonly (readonly [LossReason, number])[] = [
-      ['unfenced', serves === 'one' ? unfenced : unfenced / all],
+      [pinned > unfenced ? 'pinned' : 'unfenced', (unfenced + pinned) / (serves === 'one' ? 1 : all)],
       ['part', serves === 'own' ? lost / all : 0],
       ['stranded', stranded / all],
     ];

@@ -79,7 +79,7 @@ function lost(model: FailureModel, loss: Loss, { capability, repair, failed }: A
     improve: adviceFor({
       failed,
       reason: loss.reason,
-      stated: node.rule.improve,
+      stated: loss.reason === 'pinned' ? node.rule.pinned?.improve : node.rule.improve,
       title: node.title,
       short: { cluster: model.cluster, node },
     }),
@@ -93,11 +93,14 @@ function reasonOf(node: ModelNode, loss: Loss): string {
       return `${node.title} needs ${listed(node.rule.externals ?? [])} from outside`;
     case 'unfenced':
       return `${node.title}: nothing confirms that the lost host is off, so nothing is started elsewhere`;
+    case 'pinned':
+      return `${node.title}: ${node.rule.pinned?.why ?? ''}`;
     case 'part':
       return `${node.title}: what is on the failed hosts is nowhere else`;
     case 'stranded':
       return `${node.title}: cut off from outside, and nobody notices`;
     case 'members':
+      if (node.rule.whenAllLost !== undefined) return `${node.title}: ${node.rule.whenAllLost}`;
       if (node.rule.needs.kind === 'majority' && all > 1)
         return `${node.title}: no majority of its ${all} members is left`;
       if (all === 1) return `${node.title}: its only host is lost`;

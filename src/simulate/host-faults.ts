@@ -53,7 +53,7 @@ export function hostMasks(model: FailureModel, host: number): readonly MemberMas
     .filter((node) => node.members.includes(host))
     .map((node) => {
       const proxy = node.proxy === undefined ? undefined : model.nodes[node.proxy];
-      const own = kindMasks(model, shape, node);
+      const own = [...kindMasks(model, shape, node), ...heartbeatMasks(model, host, node)];
       const besides = proxy === undefined ? [] : kindMasks(model, shape, proxy);
       const strands = strandMasks(model, shape, node);
       // A board without power answers nobody: a lost rack or feed cannot be confirmed through it.
@@ -115,12 +115,25 @@ function kindMasks({ bit }: FailureModel, shape: HostShape, node: ModelNode): re
 function isolationMasks(shape: HostShape, node: ModelNode, isolated: bigint): readonly bigint[] {
   if (node.networks.length + node.anyOf.length === 0) return [];
   const ways = node.anyOf.map((name) => shape.links[name] ?? []);
-  // Every combination of one way to cut each network.
-  const all = ways.reduce<readonly bigint[]>(
+  return [isolated, ...(node.anyOf.length === 0 ? [] : combinations(ways))];
+}
+
+/** An outage of whole networks hits every host alike and singles none out. */
+function heartbeatMasks({ cluster, shapes, bit }: FailureModel, host: number, node: ModelNode): readonly KindMasks[] {
+  const uses = node.rule.heartbeats?.get(cluster.hosts[host]?.name ?? '') ?? [];
+  const networks = [...new Set(uses.flatMap((use) => cluster.uses[use] ?? []))];
+  if (networks.length === 0) return [];
+  const outage = networks.reduce((all, name) => all | bit(`network/${name}`), 0n);
+  const masks = combinations(networks.map((name) => shapes[host]?.links[name] ?? []));
+  return [{ kind: 'host-isolated', masks: masks.filter((mask) => mask !== outage) }];
+}
+
+/** Every combination of one way to cut each network. */
+function combinations(ways: readonly (readonly bigint[])[]): readonly bigint[] {
+  return ways.reduce<readonly bigint[]>(
     (combined, masks) => combined.flatMap((one) => masks.map((mask) => one | mask)),
     [0n],
   );
-  return [isolated, ...(node.anyOf.length === 0 ? [] : all)];
 }
 
 /** Cut by something that leaves the networks alone over which the engine would notice. */

@@ -15,6 +15,8 @@ export interface Hit {
   readonly lost: boolean;
   readonly stranded: boolean;
   readonly unfenced: boolean;
+  /** Lost, and its share cannot move even after fencing. Excludes `unfenced`. */
+  readonly pinned: boolean;
   readonly slowest: Slowest | undefined;
   readonly slowestForReaders: Slowest | undefined;
 }
@@ -71,8 +73,8 @@ export class HostStates {
 
   #numberOf(hits: readonly Hit[]): number {
     const key = hits
-      .map(({ node, lost, stranded, unfenced, slowest, slowestForReaders }) =>
-        [node, Number(lost), Number(stranded), Number(unfenced), slowest?.id, slowestForReaders?.id].join('/'),
+      .map(({ node, lost, stranded, unfenced, pinned, slowest, slowestForReaders }) =>
+        [node, ...[lost, stranded, unfenced, pinned].map(Number), slowest?.id, slowestForReaders?.id].join('/'),
       )
       .join(' ');
     const number = this.#alike.get(key) ?? this.#alike.size;
@@ -105,8 +107,17 @@ export class HostStates {
     const serving = node.rule.serves !== 'one' || node.members[0] === host;
     const writes = node.rule.writer === undefined || node.rule.writer === this.#model.hosts[host]?.name;
     const slowest = serving ? this.#slowestOf(node, fault, writes) : undefined;
-    const unfenced = serving && fault.unfenced;
-    return { node: node.index, lost, stranded, unfenced, slowest, slowestForReaders: writes ? slowest : undefined };
+    const pinned = serving && lost && node.pinned.has(host);
+    const unfenced = serving && fault.unfenced && !pinned;
+    return {
+      node: node.index,
+      lost,
+      stranded,
+      unfenced,
+      pinned,
+      slowest,
+      slowestForReaders: writes ? slowest : undefined,
+    };
   }
 
   #slowestOf(node: ModelNode, fault: MemberFault, writes: boolean): Slowest | undefined {

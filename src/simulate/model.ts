@@ -35,6 +35,8 @@ export interface ModelNode {
   /** Networks of which one is enough. */
   readonly anyOf: readonly string[];
   readonly strands: readonly string[];
+  /** Host indices of the rule's pinned members. */
+  readonly pinned: ReadonlySet<number>;
   readonly requires: readonly Requirement[];
   /** Node whose process on a host this one is; another than itself for a VIP: who moves it. */
   readonly process: number;
@@ -142,6 +144,7 @@ function nodeOf(rule: PlacedRule, at: number, { cluster, index, position, rules 
     networks: [...new Set([...used, ...tracked])],
     anyOf: [...new Set((rule.usesAny ?? []).flatMap((use) => cluster.uses[use] ?? []))],
     strands: [...new Set((rule.strands ?? []).flatMap((use) => cluster.uses[use] ?? []))],
+    pinned: new Set(rule.pinned?.hosts.flatMap((host) => position.get(host) ?? [])),
     requires: requirementsOf(rule, index),
     process: (vip !== undefined ? mover : index.get(rule.process ?? '')) ?? at,
     ...(proxy === undefined ? {} : { proxy }),

@@ -32,6 +32,8 @@ export function whyNotOffered(
   nodes: readonly ModelNode[],
   { capability, providers, closure }: Pick<ModelCapability, 'capability' | 'providers' | 'closure'>,
 ): readonly { readonly capability: Capability; readonly why: string }[] {
+  if (capability === 'north-south' && providers.length > 0 && !cluster.networks.some(({ zone }) => zone === 'edge'))
+    return [{ capability, why: 'the spec has no external network (zone: edge)' }];
   const service = GIVEN_BY[capability];
   const hosts = cluster.services[service]?.['hosts'];
   const waits = Array.isArray(hosts) && hosts.length === 0;

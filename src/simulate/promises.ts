@@ -120,5 +120,7 @@ function messageOf(
 
 /** A promise about what this version does not deploy is a warning: there is nothing yet that could break it. */
 function isDeployable(model: FailureModel, index: number): boolean {
-  return (model.capabilities[index]?.closure ?? []).every(({ node }) => model.nodes[node]?.deployable ?? true);
+  return (model.capabilities[index]?.closure ?? [])
+    .flatMap(({ node }) => model.nodes[node] ?? [])
+    .every(({ deployable, rule }) => deployable || rule.advisory === true);
 }

@@ -200,6 +200,8 @@ describe('names and members', () => {
         const renamed = rules.map((rule) => ({
           ...rule,
           hosts: rule.hosts.map(rename),
+          pinned: rule.pinned && { ...rule.pinned, hosts: rule.pinned.hosts.map(rename) },
+          heartbeats: new Map([...(rule.heartbeats ?? [])].map(([host, uses]) => [rename(host), uses])),
           ...(rule.writer === undefined ? {} : { writer: rename(rule.writer) }),
         }));
         const before = simulate(failureModel(cluster, rules), { failures: 2 });

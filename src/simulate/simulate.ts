@@ -17,9 +17,12 @@ import { capacityAfter } from './capacity.ts';
 import { effectKey, isNothing, isWholeLoss, NO_EFFECT } from './effect.ts';
 import type { RawEffect } from './effect.ts';
 import { elementClasses } from './element-classes.ts';
+import { namesOf } from './elements.ts';
 import type { Element } from './elements.ts';
 import { Evaluator } from './evaluator.ts';
 import { explained } from './explain.ts';
+import { instanceOutcomes } from './instance-outcomes.ts';
+import type { DeclaredInstance } from './instance-outcomes.ts';
 import type { FailureModel } from './model.ts';
 import { pairGroups } from './pairs.ts';
 import { brokenPromises } from './promises.ts';
@@ -30,13 +33,17 @@ export interface SimulationOptions {
   readonly failures: 1 | 2;
   /** Also scenarios without effect. */
   readonly all?: boolean;
+  readonly declared?: readonly DeclaredInstance[];
 }
 
 /** Members of a scenario of pairs that are named; `count` says how many there are. Single failures are all named. */
 const NAMED_PAIRS = 6;
 const NAMED_CUTS = 50;
 
-export function simulate(model: FailureModel, { failures, all = false }: SimulationOptions): SimulationReport {
+export function simulate(
+  model: FailureModel,
+  { failures, all = false, declared = [] }: SimulationOptions,
+): SimulationReport {
   const evaluator = new Evaluator(model);
   const run = new Run(model, assumptionsOf(model.cluster));
   const classOf = elementClasses(evaluator);
@@ -49,7 +56,7 @@ export function simulate(model: FailureModel, { failures, all = false }: Simulat
     }
     for (const pair of pairsOnMap(model)) run.name(pair, evaluator.effectsOf(pair));
   }
-  return run.report({ failures, all, singles, evaluator });
+  return run.report({ failures, all, declared, singles, evaluator });
 }
 
 /** What the map shows; with more of it, only classes are told. */
@@ -130,6 +137,7 @@ class Run {
   report({
     failures,
     all,
+    declared,
     singles,
     evaluator,
   }: Required<SimulationOptions> & {
@@ -151,6 +159,7 @@ class Run {
       availability: Object.fromEntries(this.#sum.estimates()),
       assumptions: this.#assumptions.listed,
       brokenPromises: brokenPromises(evaluator, singles),
+      instances: instanceOutcomes(model, singles, declared),
       capacity: capacityAfter(model),
       notOffered: model.notOffered,
       topology: topologyOf(model),
@@ -203,7 +212,9 @@ class Run {
   }
 
   #scenario({ count, members, effects }: Gathered): Scenario {
-    const names = members.map((each) => each.map((element) => element.name));
+    const names = members.flatMap((each) =>
+      each.length === 1 ? each.flatMap(namesOf).map((name) => [name]) : [each.map((element) => element.name)],
+    );
     return {
       failed: names[0] ?? [],
       count,

@@ -45,6 +45,9 @@ function hasPlace(node: ModelNode, model: FailureModel, host: number): boolean {
 function shapeKey(model: FailureModel, nodes: readonly ModelNode[], host: number): string {
   const shape = model.shapes[host];
   const links = Object.entries(shape?.links ?? {}).map(([name, masks]) => `${name}:${masks.join('/')}`);
-  const ids = nodes.map((node) => node.index);
+  const hostName = model.hosts[host]?.name ?? '';
+  const ids = nodes.map(({ index, pinned, rule }) =>
+    [index, pinned.has(host), rule.heartbeats?.get(hostName)?.join('+')].join(':'),
+  );
   return [ids.join(), shape?.dead.join('/'), links.toSorted().join(), String(shape?.hasBmc)].join(' ');
 }

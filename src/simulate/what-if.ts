@@ -2,6 +2,7 @@
 // failed already. Names are those of the model's elements; others mean nothing here and are passed over. Pure.
 import type { CapabilityEffects } from '../model/simulation.ts';
 import { assumptionsOf } from './assumptions.ts';
+import { namesOf } from './elements.ts';
 import { Evaluator } from './evaluator.ts';
 import type { FailureModel } from './model.ts';
 import { effectsInWords, repairOf } from './simulate.ts';
@@ -11,7 +12,7 @@ export type WhatIf = (failed: readonly string[]) => CapabilityEffects;
 export function whatIf(model: FailureModel): WhatIf {
   const evaluator = new Evaluator(model);
   const assumptions = assumptionsOf(model.cluster);
-  const byName = new Map(model.elements.map((element) => [element.name, element]));
+  const byName = new Map(model.elements.flatMap((element) => namesOf(element).map((name) => [name, element] as const)));
   return (failed) => {
     const elements = failed.flatMap((name) => byName.get(name) ?? []);
     const effects = evaluator.effectsOf(elements);

@@ -27,7 +27,7 @@ const host = (index: number): fc.Arbitrary<Host> =>
       all: fc.constantFrom(undefined, 's3'),
       shared: fc.boolean(),
       bmc: fc.boolean(),
-      outside: fc.constantFrom('eno3', 'eno3', 'bond0'),
+      outside: fc.constantFrom('eno3', 'eno3', 'bond0', 'bond0.40'),
     })
     .map(({ rack, power, dataSwitch, all, shared, bmc, outside }) => ({
       name: `h${index}`,
@@ -79,14 +79,18 @@ function rule(id: string, at: number, hosts: readonly string[]): fc.Arbitrary<Pl
       handover: table,
       process: fc.constantFrom(undefined, undefined, ...earlier),
       capabilities: some(CAPABILITIES.slice(0, 3)),
+      pinned: fc.option(some(hosts), { nil: undefined, freq: 2 }),
+      heartbeats: fc.array(fc.tuple(fc.constantFrom(...hosts), some(USES.slice(0, 2))), { maxLength: 2 }),
       writes: fc.boolean(),
       vip: fc.constantFrom(undefined, 'public', 'internal'),
     })
-    .map(({ writes, vip, process, ...fields }) => ({
+    .map(({ writes, vip, process, pinned, heartbeats, ...fields }) => ({
       ...fields,
       id,
       title: id,
       deployable: true,
+      ...(pinned === undefined ? {} : { pinned: { hosts: pinned, why: 'w', improve: 'i' } }),
+      ...(at < 2 || id === 'galera' ? {} : { heartbeats: new Map(heartbeats) }),
       ...(writes && fields.hosts[0] !== undefined ? { writer: fields.hosts[0] } : {}),
       ...(vip === undefined || at < 2 ? {} : { vip }),
       ...(process === undefined ? {} : { process }),

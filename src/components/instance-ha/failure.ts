@@ -1,9 +1,13 @@
 // How long the instances of a lost host are away, step by step. The drills compute-lost and compute-cut-off are held to it.
-import { hostsWithRole } from '../../model/cluster.ts';
+import { hostsWithRole, serviceHosts } from '../../model/cluster.ts';
+import type { Cluster, NetworkUse } from '../../model/cluster.ts';
 import type { ClusterContext } from '../../model/component.ts';
+import { localDiskHosts, rebuildsLocalDisks, sharedStorageAdvice } from '../../model/evacuation.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption, Term } from '../../model/failure.ts';
+import { thirdParty } from '../../model/mirror.ts';
 import { seconds } from '../../model/seconds.ts';
+import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { TO_BOOT } from '../shared/to-boot.ts';
 import { LOST_AFTER, LOOK_EVERY } from '../pacemaker/remotes.ts';
 
@@ -27,16 +31,49 @@ export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly 
       passive: true,
       fenced: true,
       // The dead host is forced down first, so the scheduler sends nothing there.
-      requires: ['pacemaker', 'mirror-share', ...TO_BOOT.filter((id) => id !== 'nova-compute')],
+      requires: [
+        'pacemaker',
+        'evacuation-limit',
+        'mirror-share',
+        ...TO_BOOT.filter((id) => id !== 'nova-compute'),
+        ...CEPH_PARTS,
+      ],
+      pinned: localDisks(cluster),
+      heartbeats: heartbeats(cluster),
+      whenAllLost: 'no compute host is left to evacuate to',
       interruption: { 'host-power': withoutPower, 'host-isolated': silent, 'disk-failed': silent },
       survives: ['process-killed', 'process-frozen', 'nic-cut', 'network-down'],
       capabilities: ['instance-survival'],
       onlyWhenHit: true,
       uses: ['internal'],
-      part: 'the instances of hosts that cannot be fenced',
+      part: 'the instances of the failed hosts',
       improve: 'a bmc for every compute host: an instance is started elsewhere only when its host is known to be off',
     },
   ];
+}
+
+function localDisks(cluster: Cluster): ComponentRule['pinned'] {
+  if (rebuildsLocalDisks(cluster)) return undefined;
+  const exception = 'cinder' in cluster.services ? '; only those that boot from a volume can be evacuated' : '';
+  return {
+    hosts: localDiskHosts(cluster),
+    why: `instances with a local disk wait for their host${exception}`,
+    improve: sharedStorageAdvice(cluster),
+  };
+}
+
+/** The networks without which each compute host is fenced: both Corosync links of a member, the one link of a remote node. */
+function heartbeats(cluster: Cluster): ReadonlyMap<string, readonly NetworkUse[]> {
+  const members = serviceHosts(cluster, 'pacemaker');
+  // A DRBD primary that loses both its peer and the quorum device is fenced too.
+  const isWitnessed = thirdParty(cluster) !== undefined && cluster.uses.replication === cluster.uses.internal;
+  const primary = isWitnessed ? serviceHosts(cluster, 'drbd')[0] : undefined;
+  return new Map(
+    hostsWithRole(cluster, 'compute').map(({ name }): [string, readonly NetworkUse[]] => [
+      name,
+      members.includes(name) && name !== primary ? ['management', 'internal'] : ['internal'],
+    ]),
+  );
 }
 
 function evacuated(noticed: Term): Interruption {

@@ -40,8 +40,7 @@ export function clusterRules({ cluster, deployed, silentServer }: RulesInput): r
     const ctx = { cluster, service, hosts, options, silentServer };
     const oneWaits = options['mode'] === 'active-standby';
     const standby = oneWaits && 'drbd' in cluster.services ? activeStandby(ctx) : undefined;
-    if (standby !== undefined) return standby;
-    const own = (deployed.get(service) ?? []).map((placed) => (oneWaits ? servedByOne(placed) : placed));
+    const own = standby ?? (deployed.get(service) ?? []).map((placed) => (oneWaits ? servedByOne(placed) : placed));
     const planned = RULES[service]?.(ctx) ?? [];
     // A service of several components: the rules here stand in for those that this version does not deploy.
     return [...own, ...planned.filter(({ id }) => !own.some((rule) => rule.id === id))];

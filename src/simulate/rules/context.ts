@@ -55,7 +55,8 @@ export function worker(ctx: RuleContext, named: Named, rule: Partial<FailureRule
 }
 
 export function placed(ctx: RuleContext, { id, title }: Named, rule: FailureRule): PlacedRule {
-  return { id, title, hosts: ctx.hosts, deployable: false, ...rule };
+  const advisory = !(ctx.cluster.onlyPlanned ?? []).includes(ctx.service);
+  return { id, title, hosts: ctx.hosts, deployable: false, advisory, ...rule };
 }
 
 export function interruption(...terms: readonly Term[]): Interruption {
@@ -73,11 +74,4 @@ export function onComputeHosts(ctx: RuleContext, named: Named, rule: FailureRule
   const hosts = hostsWithRole(ctx.cluster, 'compute').map((host) => host.name);
   const deployable = !(ctx.cluster.onlyPlanned ?? []).includes(ctx.service);
   return { ...placed(ctx, named, rule), hosts, deployable };
-}
-
-/** The external thing a `server:/path` stands for; a host of the cluster is failed as a host. */
-export function serverOf(ctx: RuleContext): { readonly host?: string; readonly external?: string } {
-  const server = (textOption(ctx, 'server') ?? '').split(':')[0] ?? '';
-  const host = ctx.cluster.hosts.find((each) => each.name === server || Object.values(each.addresses).includes(server));
-  return host === undefined ? { external: textOption(ctx, 'store') ?? 'nfs' } : { host: host.name };
 }

@@ -2,31 +2,19 @@
 // one NFS server is one thing that fails, a volume on one disk is gone with it, Ceph keeps three copies.
 // Manuals: https://docs.openstack.org/glance/2025.1/, https://docs.openstack.org/cinder/2025.1/, https://docs.ceph.com
 import { atLeast } from '../../model/failure.ts';
-import type { FailureRule, PlacedRule } from '../../model/failure.ts';
+import type { PlacedRule } from '../../model/failure.ts';
 import { volumesAreShared } from '../../model/mirror-share.ts';
 import { seconds } from '../../model/seconds.ts';
-import { api, interruption, placed, serverOf, textOption } from './context.ts';
+import { api, interruption, placed, textOption } from './context.ts';
 import type { RuleContext } from './context.ts';
+import { fileServer } from './file-servers.ts';
 import { movingVolumeService } from './pacemaker.ts';
 
 /** The server that Glance's component does not deploy: NFS or GlusterFS. */
 export function imageServer(ctx: RuleContext): readonly PlacedRule[] {
   const store = textOption(ctx, 'store');
   if (store !== 'nfs' && store !== 'glusterfs') return [];
-  return [shared(ctx, { id: 'image-store', title: `${store} server for images` }, store)];
-}
-
-function shared(ctx: RuleContext, named: { readonly id: string; readonly title: string }, store: string): PlacedRule {
-  const { host, external } = serverOf(ctx);
-  const rule: FailureRule = {
-    needs: atLeast(host === undefined ? 0 : 1),
-    passive: true,
-    uses: ['storage'],
-    interruption: {},
-    ...(external === undefined ? {} : { externals: [external] }),
-    improve: `one ${store} server is one thing that fails: use ceph, or make the server a pair of its own`,
-  };
-  return { ...placed(ctx, named, rule), hosts: host === undefined ? [] : [host] };
+  return [fileServer(ctx, { id: 'image-store', title: `${store} server for images` }, store)];
 }
 
 /** What keeps the volumes; Cinder's daemons state their own rules, Ceph's components theirs. */
@@ -44,7 +32,10 @@ function volumeStore(ctx: RuleContext, store: string): readonly PlacedRule[] {
     return [placed(ctx, { ...named, title: 'volumes on the mirror' }, rule), movingVolumeService(ctx)];
   }
   if (store === 'nfs') {
-    return [{ ...shared(ctx, named, store), capabilities: ['disk-io'] }, ...(pair ? [movingVolumeService(ctx)] : [])];
+    return [
+      { ...fileServer(ctx, named, store), capabilities: ['disk-io'] },
+      ...(pair ? [movingVolumeService(ctx)] : []),
+    ];
   }
   return [
     placed(ctx, named, {

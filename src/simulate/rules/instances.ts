@@ -1,9 +1,11 @@
 // The compute hosts, and what happens to the instances of a host that dies.
 // Manual: https://docs.openstack.org/nova/2025.1/admin/
+import { hostsWithRole } from '../../model/cluster.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { PlacedRule } from '../../model/failure.ts';
 import { onComputeHosts } from './context.ts';
 import type { RuleContext } from './context.ts';
+import { useTowardsServer } from './file-servers.ts';
 
 /** What no component states: the compute hosts. */
 export function computeRules(ctx: RuleContext): readonly PlacedRule[] {
@@ -11,7 +13,7 @@ export function computeRules(ctx: RuleContext): readonly PlacedRule[] {
   return [
     compute(ctx),
     ...('cinder' in services ? [attachedVolumes(ctx)] : []),
-    ...('instance-ha' in services ? [] : [mortalInstances(ctx)]),
+    'instance-ha' in services ? evacuationLimit(ctx) : mortalInstances(ctx),
   ];
 }
 
@@ -33,12 +35,27 @@ function attachedVolumes(ctx: RuleContext): PlacedRule {
       needs: atLeast(1),
       serves: 'own',
       passive: true,
-      uses: ['storage'],
+      uses: [useTowardsServer(ctx.cluster, 'cinder') ?? 'storage'],
       interruption: {},
       survives: ['process-killed', 'process-frozen', 'host-power', 'disk-failed'],
       capabilities: ['disk-io'],
       part: 'the instances on the hosts that are cut off',
       improve: 'a bond over two switches for the network that carries the storage',
+    },
+  );
+}
+
+/** Not in the component's own rule, whose `needs` also gives the redundancy of its agents on the controllers. */
+function evacuationLimit(ctx: RuleContext): PlacedRule {
+  return onComputeHosts(
+    ctx,
+    { id: 'evacuation-limit', title: 'compute hosts' },
+    {
+      needs: atLeast(Math.ceil(hostsWithRole(ctx.cluster, 'compute').length / 2)),
+      passive: true,
+      uses: ['internal'],
+      interruption: {},
+      whenAllLost: 'more than half are lost, so instance HA assumes an outage and evacuates nothing',
     },
   );
 }
@@ -57,7 +74,8 @@ function mortalInstances(ctx: RuleContext): PlacedRule {
       capabilities: ['instance-survival'],
       onlyWhenHit: true,
       part: 'the instances of the failed hosts',
-      improve: 'services: { instance-ha: true } and a bmc for every host: they are then started on another one',
+      improve:
+        'services: { instance-ha: true }, shared storage and a bmc for every host: they are then started on another one',
     },
   );
 }

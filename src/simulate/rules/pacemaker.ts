@@ -339,7 +339,7 @@ const STANDBY: Readonly<
   },
   glance: {
     title: 'Glance',
-    requires: ['pacemaker', 'keystone', 'database', 'drbd'],
+    requires: ['pacemaker', 'keystone', 'database', 'drbd', 'image-store'],
     vip: 'public',
     capabilities: ['images'],
     steps: [{ name: 'Glance starts', seconds: seconds(2, 4, 15), source: 'glance-api.service' }],

@@ -17,6 +17,10 @@ export type BruteForce = (failed: readonly string[], capability: Capability) => 
 
 const ALIASES: Record<string, string[]> = { database: ['galera', 'mariadb'], messaging: ['rabbitmq'] };
 
+function sameLink({ interfaces }: Host, a: string, b: string): boolean {
+  return interfaces[a]?.split('.')[0] === interfaces[b]?.split('.')[0];
+}
+
 export function bruteForce(cluster: Cluster, rules: readonly PlacedRule[]): BruteForce {
   const mover = rules.find((rule) => rule.id === 'keepalived' || rule.id === 'vip-mover');
 
@@ -34,7 +38,7 @@ export function bruteForce(cluster: Cluster, rules: readonly PlacedRule[]): Brut
 
   /** By its own interface or switches; not by the whole network. */
   function isLinkCut(host: Host, network: string, failed: ReadonlySet<string>): boolean {
-    const same = cluster.networks.filter(({ name }) => host.interfaces[name] === host.interfaces[network]);
+    const same = cluster.networks.filter(({ name }) => sameLink(host, name, network));
     if (same.some(({ name }) => failed.has(`nic/${host.name}/${name}`))) return true;
     return Object.entries(host.domains).some(
       ([kind, label]) => (kind === 'switch' || kind === `switch-${network}`) && legsFailed(failed, kind, label),
@@ -67,6 +71,10 @@ export function bruteForce(cluster: Cluster, rules: readonly PlacedRule[]): Brut
     if (isDead(host, failed)) kinds.push('host-power');
     const alone = failed.has(`host/${host.name}/isolated`) && used.length + any.length > 0;
     if (alone || (any.length > 0 && any.every((name) => isOff(host, name, failed)))) kinds.push('host-isolated');
+    const beats = on(host, rule.heartbeats?.get(host.name));
+    const ownFault = (name: string): boolean =>
+      failed.has(`host/${host.name}/isolated`) || isLinkCut(host, name, failed);
+    if (beats.some(ownFault) && beats.every((name) => isOff(host, name, failed))) kinds.push('host-isolated');
     if (used.some((name) => isLinkCut(host, name, failed))) kinds.push('nic-cut');
     if (used.some((name) => failed.has(`network/${name}`))) kinds.push('network-down');
     const data = rule.dataDisk === true && failed.has(`disk/${host.name}/data`);
@@ -171,7 +179,8 @@ export function bruteForce(cluster: Cluster, rules: readonly PlacedRule[]): Brut
       if (out.some((name) => isStranded(host, name, [...on(host, rule.uses), ...tracked], failed))) stranded += 1;
       if (rule.serves === 'one' && position > 0) return;
       const silent = kinds.some((kind) => ['host-power', 'host-isolated', 'nic-cut', 'disk-failed'].includes(kind));
-      if (lost && silent && rule.fenced === true && !canFence(host, failed)) unfenced += 1;
+      const pinned = rule.pinned?.hosts.includes(host.name) === true;
+      if (lost && (pinned || (silent && rule.fenced === true && !canFence(host, failed)))) unfenced += 1;
       const serves = rule.writer === undefined || rule.writer === host.name;
       for (const kind of kinds) pay(cost(rule.interruption, kind), host);
       for (const kind of kinds) if (serves) pay(cost(rule.handover ?? {}, kind), host);
@@ -202,12 +211,10 @@ export function bruteForce(cluster: Cluster, rules: readonly PlacedRule[]): Brut
   }
 
   function isStranded(host: Host, network: string, noticed: readonly string[], failed: ReadonlySet<string>): boolean {
-    const sharesInterface = noticed.some(
-      (name) => host.interfaces[name] === host.interfaces[network] && name !== network,
-    );
+    const sharesInterface = noticed.some((name) => sameLink(host, name, network) && name !== network);
     if (noticed.includes(network)) return false;
     if (failed.has(`network/${network}`)) return true;
-    const nics = cluster.networks.filter(({ name }) => host.interfaces[name] === host.interfaces[network]);
+    const nics = cluster.networks.filter(({ name }) => sameLink(host, name, network));
     if (!sharesInterface && nics.some(({ name }) => failed.has(`nic/${host.name}/${name}`))) return true;
     return Object.entries(host.domains).some(
       ([kind, label]) =>

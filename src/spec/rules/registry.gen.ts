@@ -18,6 +18,7 @@ import hostServiceOff from './host-service-off.ts';
 import hostWithoutRoles from './host-without-roles.ts';
 import imageStore from './image-store.ts';
 import instanceHaHosts from './instance-ha-hosts.ts';
+import instanceHaLocalDisks from './instance-ha-local-disks.ts';
 import invalidName from './invalid-name.ts';
 import invalidRecipient from './invalid-recipient.ts';
 import ipv6Inside from './ipv6-inside.ts';
@@ -74,6 +75,7 @@ export const SPEC_RULES = [
   hostWithoutRoles,
   imageStore,
   instanceHaHosts,
+  instanceHaLocalDisks,
   invalidName,
   invalidRecipient,
   ipv6Inside,
@@ -131,6 +133,7 @@ export type SpecRuleFile =
   | 'host-without-roles'
   | 'image-store'
   | 'instance-ha-hosts'
+  | 'instance-ha-local-disks'
   | 'invalid-name'
   | 'invalid-recipient'
   | 'ipv6-inside'

@@ -62,6 +62,20 @@ const CASES: readonly RuleCase[] = [
     follow: [['nova: false', 'nova: { hosts: [ctl1, ctl2, ctl3] }']],
   },
   {
+    rule: 'instance-ha-local-disks',
+    why: 'no shared storage',
+    edits: [
+      ['  keystone: {', '  instance-ha: true\n  cinder: false\n  keystone: {'],
+      ['ctl3: { roles: [control', 'ctl3: { roles: [compute, control'],
+    ],
+    line: 'instance-ha:',
+    says: /local on ctl3: instance HA can restart none of their instances/,
+    follow: [
+      ['cinder: false', 'cinder: false\n  ceph: { devices: { empty: true } }'],
+      ...['ctl1', 'ctl2', 'ctl3'].map((host) => [`${host}: { roles: [`, `${host}: { roles: [storage, `] as const),
+    ],
+  },
+  {
     rule: 'reserve-room',
     why: 'one host for instances',
     edits: [
