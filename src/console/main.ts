@@ -1,6 +1,7 @@
 // The console in the browser: what is known, what was chosen, and drawing it again whenever one of them changes.
 import type { HostWork, InstanceAct } from '../model/operator-act.ts';
 import { ask, embedded, every, listen, now as clock, place, pressNearEnd, remembered } from './browser.ts';
+import type { Evacuation } from './contract/evacuation.ts';
 import type { Happened, RunLog } from './contract/happened.ts';
 import type { HostPast, Hosts } from './contract/hosts.ts';
 import type { Instance, Instances, Screen } from './contract/instances.ts';
@@ -40,6 +41,8 @@ const page = {
   mayAct: embedded('role') === 'act',
   link: undefined as string | undefined,
   instances: undefined as Catalogue | undefined,
+  evacuation: undefined as Evacuation | undefined,
+  isAskingEvacuation: false,
   choice: NO_CHOICE,
   hosts: undefined as Hosts | undefined,
   host: undefined as string | undefined,
@@ -96,12 +99,15 @@ function draw(): void {
 }
 
 function screen(name: ScreenName, texts: Texts): readonly Child[] {
-  const { now, proof, chosen } = page;
+  const { now, proof, chosen, evacuation } = page;
   switch (name) {
     case 'safe':
       return [
-        ...safeScreen(now, texts, { proof: proofTiles(proof, now.at, texts), repair: repairButton(taskView(texts)) }),
-        mapSection({ chosen, texts, choose }),
+        ...safeScreen({ now, evacuation }, texts, {
+          proof: proofTiles(proof, now.at, texts),
+          repair: repairButton(taskView(texts)),
+        }),
+        mapSection({ chosen, evacuation, texts, choose }),
       ];
     case 'servers':
       return servers(texts);
@@ -188,12 +194,24 @@ function happened(texts: Texts): readonly Child[] {
 /** What the screen shows beside the state: asked when it is opened, and again with every state. */
 async function refresh(): Promise<void> {
   const name = screenNow();
+  if (name === 'safe') void askEvacuation();
   await askTask();
   if (name === 'proof') page.offer ??= await ask<DrillOffer>('drills');
   if (name === 'safe') await askCost();
   if (name === 'happened') page.happened = await ask<Happened>('happened');
   if (name === 'servers') page.hosts = await ask<Hosts>('hosts');
   if (name === 'instances') page.instances = catalogueOf(await ask<Instances>('instances'));
+}
+
+/** Not awaited: during an outage Nova can take long to answer, and the Health page must keep updating. */
+async function askEvacuation(): Promise<void> {
+  if (page.isAskingEvacuation) return;
+  page.isAskingEvacuation = true;
+  const evacuation = await ask<Evacuation>('evacuation').catch((error: unknown) => ({
+    hosts: [],
+    trouble: error instanceof Error ? error.message : String(error),
+  }));
+  change({ evacuation, isAskingEvacuation: false });
 }
 
 async function askTask(): Promise<void> {

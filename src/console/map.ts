@@ -1,10 +1,11 @@
 // The map of the cluster, as `simulate` draws it, with how every server is now, and what the loss of the chosen part costs.
+import type { Evacuation } from './contract/evacuation.ts';
 import type { Effect, HostNow, Now } from './contract/now.ts';
+import { hostImpact } from './screens/host-impact.ts';
 import { why } from './screens/safe.ts';
 import type { Texts } from './texts/en.ts';
 import { h } from './view.ts';
 import type { Element } from './view.ts';
-import { costWords } from './words.ts';
 
 export interface Chosen {
   /** `host/ctl1`, `rack/r1` */
@@ -15,11 +16,12 @@ export interface Chosen {
 
 interface MapOptions {
   readonly chosen: Chosen | undefined;
+  readonly evacuation: Evacuation | undefined;
   readonly texts: Texts;
   readonly choose: (element: string | undefined) => Promise<void>;
 }
 
-export function mapSection({ chosen, texts, choose }: MapOptions): Element {
+export function mapSection({ chosen, evacuation, texts, choose }: MapOptions): Element {
   const { map: say } = texts;
   return h(
     'section',
@@ -38,7 +40,7 @@ export function mapSection({ chosen, texts, choose }: MapOptions): Element {
             h('h3', {}, say.cost(nameOf(chosen.element))),
             h('button', { on: { click: () => void choose(undefined) } }, say.close),
           ),
-          h('p', {}, costWords(chosen.effects, texts).text),
+          hostImpact({ names: [nameOf(chosen.element)], effects: chosen.effects, evacuation }, texts),
           chosen.effects.length > 0 && why(chosen.effects, texts),
         ),
     ),

@@ -1,4 +1,6 @@
 // From what is known of the cluster to the sentences that say it. Pure; every text comes from texts/.
+import { EVACUATION_OUTCOMES } from '../model/evacuation.ts';
+import type { Evacuation, OutcomeGroup } from './contract/evacuation.ts';
 import { isWhole } from './contract/now.ts';
 import type { Effect, HostNow, Now } from './contract/now.ts';
 import type { Texts } from './texts/en.ts';
@@ -9,7 +11,7 @@ export interface Said {
 }
 
 /** The answer to "is it safe?", and what stands below it. */
-export function verdictWords(now: Now, texts: Texts): Said {
+export function verdictWords(now: Now, texts: Texts, evacuation?: Evacuation): Said {
   const { verdict: say } = texts;
   const away = now.hosts.filter(({ state }) => state === 'away');
   const answering = say.answering(now.hosts.length - away.length, now.hosts.length);
@@ -45,9 +47,9 @@ export function verdictWords(now: Now, texts: Texts): Said {
     }
     case 'safe':
       return {
-        title: say.safe,
+        title: instancesAtRisk(evacuation) > 0 ? say.servicesSafe : say.safe,
         lines: [
-          ...failoverLines(now, texts),
+          ...failoverLines(now, texts, evacuation),
           answering,
           ...(now.alerts?.state === 'known' && now.alerts.firing.length === 0 ? [texts.alerts.none] : []),
         ],
@@ -77,17 +79,38 @@ function few(names: readonly string[], texts: Texts): string {
 
 export type Weight = 'stops' | 'part' | 'waits' | 'nothing';
 
-function failoverLines(now: Now, texts: Texts): readonly string[] {
+function failoverLines(now: Now, texts: Texts, evacuation: Evacuation | undefined): readonly string[] {
   const { verdict: say } = texts;
   const waits = now.hosts.flatMap(({ ifLost }) => ifLost.filter(({ effect }) => effect === 'waits'));
   const { longest, restart } = interruptions(waits);
   const stops = now.hosts.some(({ ifLost }) => ifLost.some(({ effect }) => effect === 'lost'));
+  const groups = outcomesOn(evacuation?.hosts ?? []);
+  const rebooting = groups.find(({ outcome }) => outcome === 'reboots')?.count ?? 0;
+  const atRisk = instancesAtRisk(evacuation);
   return [
     ...(longest === 0 && restart === 0 && !stops ? [say.nothing] : []),
     ...(longest === 0 ? [] : [say.longest(texts.duration(longest))]),
-    ...(restart === 0 ? [] : [say.instancesRestart(texts.duration(restart))]),
-    ...(stops ? [say.instancesStop] : []),
+    ...(atRisk > 0 ? [say.instancesAtRisk(atRisk)] : []),
+    ...(rebooting > 0 ? [say.instancesReboot(rebooting)] : []),
+    ...(restart > 0 && groups.length === 0 ? [say.instancesRestart(texts.duration(restart))] : []),
+    ...(stops && groups.length === 0 ? [say.instancesStop] : []),
   ];
+}
+
+/** Running instances that would stay down or lose data with their host, unless their owner chose that. */
+export function instancesAtRisk(evacuation: Evacuation | undefined): number {
+  return outcomesOn(evacuation?.hosts ?? [])
+    .filter(({ outcome }) => outcome !== 'reboots' && outcome !== 'opted-out')
+    .reduce((sum, { count }) => sum + count, 0);
+}
+
+/** Summed over these hosts, instances that stay down first. */
+export function outcomesOn(hosts: Evacuation['hosts']): readonly OutcomeGroup[] {
+  return EVACUATION_OUTCOMES.flatMap((outcome) => {
+    const same = hosts.flatMap(({ groups }) => groups.filter((group) => group.outcome === outcome));
+    const count = same.reduce((sum, group) => sum + group.count, 0);
+    return count === 0 ? [] : [{ outcome, count, names: same.flatMap(({ names }) => names) }];
+  });
 }
 
 /** Seconds. An evacuated instance crashes and reboots, which must not be presented as a delayed request. */
@@ -108,11 +131,12 @@ export function costWords(ifLost: readonly Effect[], texts: Texts): { readonly w
   const whole = ifLost.filter(isWhole);
   if (whole.length > 0) return { weight: 'stops', text: `${say.stops}: ${capabilityList(whole, texts)}` };
   const part = ifLost.filter(({ effect }) => effect === 'lost');
+  const { longest, restart } = interruptions(ifLost.filter(({ effect }) => effect === 'waits'));
   if (part.length > 0) {
     const onlyInstances = part.every(({ capability }) => capability === 'instance-survival');
-    return { weight: 'part', text: onlyInstances ? say.stopsPart : `${say.someLose}: ${capabilityList(part, texts)}` };
+    const lost = onlyInstances ? say.stopsPart : `${say.someLose}: ${capabilityList(part, texts)}`;
+    return { weight: 'part', text: restart > 0 ? `${lost}. ${say.restarts(texts.duration(restart))}` : lost };
   }
-  const { longest, restart } = interruptions(ifLost);
   if (restart > 0) {
     const waits = longest === 0 ? [] : [say.waits(texts.duration(longest))];
     return { weight: 'part', text: [say.restarts(texts.duration(restart)), ...waits].join('. ') };

@@ -8,6 +8,8 @@ import type { Session } from './session.ts';
 const VERSION = '2.64';
 /** Nova sends no more at once, whatever is asked for. */
 const PAGE = 1000;
+/** RUNNING and PAUSED in nova/compute/power_state.py. */
+const LIVE_POWER_STATES: ReadonlySet<number | undefined> = new Set([1, 3]);
 
 export interface CloudInstance {
   readonly id: string;
@@ -26,6 +28,11 @@ export interface CloudInstance {
   /** ISO 8601. */
   readonly created: string;
   readonly metadata: Readonly<Record<string, string>>;
+  /** Its guest is in memory, running or paused. */
+  readonly running: boolean;
+  /** It has a root or ephemeral disk that is not a volume. */
+  readonly hasNovaDisk: boolean;
+  readonly hasVolume: boolean;
 }
 
 interface Server {
@@ -37,7 +44,16 @@ interface Server {
   readonly metadata?: Readonly<Record<string, string>>;
   readonly 'OS-EXT-SRV-ATTR:host'?: string | null;
   readonly 'OS-EXT-STS:task_state'?: string | null;
-  readonly flavor: { readonly original_name?: string; readonly vcpus?: number; readonly ram?: number };
+  readonly 'OS-EXT-STS:power_state'?: number;
+  readonly 'os-extended-volumes:volumes_attached'?: readonly unknown[];
+  /** Empty when it boots from a volume. */
+  readonly image?: '' | { readonly id: string };
+  readonly flavor: {
+    readonly original_name?: string;
+    readonly vcpus?: number;
+    readonly ram?: number;
+    readonly ephemeral?: number;
+  };
   readonly addresses: Readonly<Record<string, readonly { readonly addr: string }[]>>;
 }
 
@@ -66,6 +82,9 @@ function instanceOf(server: Server): CloudInstance {
     addresses: Object.values(server.addresses).flatMap((all) => all.map(({ addr }) => addr)),
     created: server.created,
     metadata: server.metadata ?? {},
+    running: LIVE_POWER_STATES.has(server['OS-EXT-STS:power_state']),
+    hasNovaDisk: server.image !== '' || (server.flavor.ephemeral ?? 0) > 0,
+    hasVolume: (server['os-extended-volumes:volumes_attached'] ?? []).length > 0,
   };
 }
 

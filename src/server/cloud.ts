@@ -2,6 +2,7 @@
 // many people look. When the cloud does not answer, what is known stays, with its time and the reason.
 import type { Instances } from '../console/contract/instances.ts';
 import { inOrder } from '../console/search.ts';
+import { limiter } from '../lib/limit.ts';
 import type { Clock } from '../model/clock.ts';
 import { HastackError } from '../model/error.ts';
 import type { InstanceAct } from '../model/operator-act.ts';
@@ -9,7 +10,9 @@ import { httpClient } from '../net/http.ts';
 import { isStatus } from '../openstack/api-error.ts';
 import { listComputeHosts } from '../openstack/compute-hosts.ts';
 import type { ComputeHost } from '../openstack/compute-hosts.ts';
+import { freeMemoryMiB } from '../openstack/free-memory.ts';
 import { actOnInstance, listInstances, projectNames, screenOf } from '../openstack/instances.ts';
+import type { CloudInstance } from '../openstack/instances.ts';
 import { whoIs } from '../openstack/session.ts';
 import type { Session } from '../openstack/session.ts';
 import { cloudAccessOf } from '../phases/cloud-objects.ts';
@@ -27,6 +30,19 @@ export interface Machines {
   readonly trouble: string | null;
 }
 
+interface InstanceList extends Instances {
+  /** With the project's name in place of its id. */
+  readonly found: readonly CloudInstance[];
+}
+
+interface Capacity {
+  /** Schedulable MiB of each compute host that is up and enabled. */
+  readonly freeMemory: ReadonlyMap<string, number>;
+  readonly trouble: string | null;
+}
+
+const PLACEMENT_QUERIES = 4;
+
 /** Undefined: it has no Keystone, or this machine has no secrets of it. */
 export async function cloudOf(input: RunInput): Promise<Cloud | undefined> {
   const { deployed, secrets } = await observe(input);
@@ -40,7 +56,8 @@ export class Cloud {
   readonly #access: CloudAccess;
   readonly #clock: Clock;
   readonly #kept: KeptSession;
-  readonly #instances: KeptAnswer<Instances>;
+  readonly #instances: KeptAnswer<InstanceList>;
+  readonly #capacity: KeptAnswer<Capacity>;
   readonly #machines: KeptAnswer<Machines>;
 
   constructor(access: CloudAccess) {
@@ -48,11 +65,21 @@ export class Cloud {
     this.#clock = access.clock;
     this.#kept = new KeptSession(access);
     this.#instances = new KeptAnswer(access.clock, async (before) => this.#askInstances(before));
+    this.#capacity = new KeptAnswer(access.clock, async () => this.#askCapacity());
     this.#machines = new KeptAnswer(access.clock, async (before) => this.#askMachines(before));
   }
 
   async instances(): Promise<Instances> {
+    const { at, instances, trouble } = await this.#instances.now();
+    return { at, instances, trouble };
+  }
+
+  async instanceDetails(): Promise<Pick<InstanceList, 'found' | 'trouble'>> {
     return this.#instances.now();
+  }
+
+  async capacity(): Promise<Capacity> {
+    return this.#capacity.now();
   }
 
   /** Hosts that run instances. */
@@ -91,6 +118,7 @@ export class Cloud {
   changed(): void {
     this.#instances.changed();
     this.#machines.changed();
+    this.#capacity.changed();
   }
 
   async close(): Promise<void> {
@@ -110,15 +138,16 @@ export class Cloud {
     }
   }
 
-  async #askInstances(before: Instances | undefined): Promise<Instances> {
+  async #askInstances(before: InstanceList | undefined): Promise<InstanceList> {
     try {
-      const [found, projects] = await this.loggedIn(async (session) =>
+      const [listed, projects] = await this.loggedIn(async (session) =>
         Promise.all([listInstances(session, this.#access.signal), projectNames(session, this.#access.signal)]),
       );
+      const found = listed.map((each) => ({ ...each, project: projects.get(each.project) ?? each.project }));
       const instances = found.map((each) => ({
         id: each.id,
         name: each.name,
-        project: projects.get(each.project) ?? each.project,
+        project: each.project,
         host: each.host ?? null,
         status: each.status,
         task: each.task ?? null,
@@ -128,9 +157,9 @@ export class Cloud {
         addresses: [...each.addresses],
         created: each.created,
       }));
-      return { at: new Date(this.#clock.now()).toISOString(), instances: inOrder(instances), trouble: null };
+      return { at: new Date(this.#clock.now()).toISOString(), instances: inOrder(instances), found, trouble: null };
     } catch (error) {
-      return { at: null, instances: [], ...before, trouble: reasonOf(error) };
+      return { at: null, instances: [], found: [], ...before, trouble: reasonOf(error) };
     }
   }
 
@@ -140,6 +169,25 @@ export class Cloud {
       return { found, trouble: null };
     } catch (error) {
       return { found: [], ...before, trouble: reasonOf(error) };
+    }
+  }
+
+  async #askCapacity(): Promise<Capacity> {
+    try {
+      const limit = limiter(PLACEMENT_QUERIES);
+      const free = await this.loggedIn(async (session) => {
+        const hosts = await listComputeHosts(session, this.#access.signal);
+        return Promise.all(
+          hosts.flatMap(({ name, up, enabled, provider }) =>
+            up && enabled && provider !== undefined
+              ? [limit(async () => [name, await freeMemoryMiB(session, provider)] as const)]
+              : [],
+          ),
+        );
+      });
+      return { freeMemory: new Map(free), trouble: null };
+    } catch (error) {
+      return { freeMemory: new Map(), trouble: reasonOf(error) };
     }
   }
 

@@ -12,6 +12,7 @@ import { HastackError } from '../model/error.ts';
 import type { RunInput } from '../phases/run.ts';
 import type { WatchLog } from '../store/watch-log.ts';
 import { watchAlerts } from './alerts.ts';
+import type { ClusterState } from './evacuation.ts';
 import { Judge } from './now.ts';
 
 const EVERY_MS = 5000;
@@ -20,6 +21,7 @@ const AGAIN_MS = 5000;
 export interface Live {
   /** As JSON. */
   now(): string;
+  state(): ClusterState;
   /** Hosts that were taken out of use on purpose. */
   outOfUse(): ReadonlySet<string>;
   /** What the loss of `rack/r1` would cost now. */
@@ -49,7 +51,9 @@ export async function lookAt({ input, twins, log, failed }: LookOptions): Promis
     throw error;
   });
   if (value === undefined) throw new Error('no state of the cluster');
+  let latest = value;
   const judged = (status: Status): Now => {
+    latest = status;
     const now = Now.parse({ ...judge.now(status), alerts: alerts.now(), trouble: null });
     for (const change of changesSince(status, now)) log.append({ at: status.at, ...change });
     return now;
@@ -75,6 +79,7 @@ export async function lookAt({ input, twins, log, failed }: LookOptions): Promis
   };
   return {
     now: () => text,
+    state: () => ({ cluster: input.cluster, status: latest, now: last }),
     outOfUse: () => new Set(last.hosts.flatMap(({ name, outOfUse }) => (outOfUse === null ? [] : [name]))),
     costOf: (element) => judge.costOf(element),
     listen(listener) {

@@ -8,7 +8,7 @@ it.skipIf(!hasChromium)('the console says within two seconds that a server is lo
   const world = await consoleWorld({ moreHosts: 0, instances: 12 });
   onTestFinished(async () => world.close());
   await world.go('safe');
-  await world.until(says('The cloud tolerates the loss of any one server.'));
+  await world.until(says('the loss of any one server'));
   world.hosts.cut('ctl2');
   expect(await world.until(says('ctl1 and ctl3 must not fail'))).toBeLessThan(2000);
 });

@@ -66,13 +66,21 @@ describe.skipIf(!hasChromium)('the console', () => {
     await page.emulateMedia({ colorScheme: 'light', media: 'screen' });
   });
 
+  it('names the instances that would stay down, as text', async () => {
+    await go('safe');
+    await until(says('At risk of staying down or losing data: 10 running instances.'));
+    await page.locator('.outcome summary', { hasText: '5 would stay down: instance HA is off' }).first().click();
+    await until(says(`course-1/${MARKUP}`));
+    await picture('evacuation');
+  });
+
   it('says that a server is lost, and by itself that it is back', async () => {
     await go('safe');
-    await until(says('The cloud tolerates the loss of any one server.'));
+    await until(says('Services tolerate the loss of any one server'));
     world.hosts.cut('ctl2');
     await until(says('ctl1 and ctl3 must not fail'));
     world.hosts.restore('ctl2');
-    await until(says('The cloud tolerates the loss of any one server.'));
+    await until(says('Services tolerate the loss of any one server'));
   });
 
   it('shows alerts with what helps, none from before when Alertmanager is away, and keeps them in the timeline', async () => {

@@ -26,7 +26,7 @@ withResidentTenant();
 
 const HASTACK = resolve(import.meta.dirname, '../../hastack');
 const CONTROLLERS = ['ctl1', 'ctl2', 'ctl3'];
-const SAFE = 'The cloud tolerates the loss of any one server.';
+const SAFE = 'the loss of any one server';
 const PROJECT = '<img src=x onerror=document.title=1>';
 const INSTANCE = '=1+1';
 

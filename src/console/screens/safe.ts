@@ -1,13 +1,15 @@
 // "Safe?": one answer, then what the loss of each server would cost now, what is not well, how much may still fail.
+import type { Evacuation } from '../contract/evacuation.ts';
 import type { Effect, HostNow, Now, Verdict } from '../contract/now.ts';
 import type { Texts } from '../texts/en.ts';
 import { marked } from '../marked.ts';
 import { daysUntil, momentOf } from '../time.ts';
 import { h } from '../view.ts';
 import type { Child, Element } from '../view.ts';
-import { costWords, hostGroups, verdictWords } from '../words.ts';
+import { costWords, hostGroups, instancesAtRisk, verdictWords } from '../words.ts';
 import type { HostGroup } from '../words.ts';
 import { alertsCard } from './alerts.ts';
+import { hostImpact } from './host-impact.ts';
 
 type Tone = 'good' | 'mind' | 'bad' | 'mute';
 
@@ -31,27 +33,33 @@ const SIGNS: Readonly<Record<Tone, string>> = {
   mute: 'M12 3a9 9 0 100 18 9 9 0 000-18zM12 7v5l3 2',
 };
 
+interface Known {
+  readonly now: Now;
+  readonly evacuation: Evacuation | undefined;
+}
+
 /** `proof`: how old what was proved is. `repair`: the button, for when something is not well. */
 export function safeScreen(
-  now: Now,
+  known: Known,
   texts: Texts,
   { proof, repair }: { readonly proof: Element; readonly repair: Child },
 ): readonly Child[] {
+  const { now } = known;
   const ill = now.hosts.filter(({ problems }) => problems.length > 0);
   return [
-    verdict(now, texts, (ill.length > 0 || BROKEN.includes(now.verdict)) && repair),
+    verdict(known, texts, (ill.length > 0 || BROKEN.includes(now.verdict)) && repair),
     alertsCard(now, texts),
     ...(ill.length === 0 ? [] : [illHosts(ill, texts)]),
-    hosts(now, texts),
+    hosts(known, texts),
     proof,
     spare(now, texts),
     lifetimes(now, texts),
   ];
 }
 
-function verdict(now: Now, texts: Texts, repair: Child): Element {
-  const { title, lines } = verdictWords(now, texts);
-  const tone = TONES[now.verdict];
+function verdict({ now, evacuation }: Known, texts: Texts, repair: Child): Element {
+  const { title, lines } = verdictWords(now, texts, evacuation);
+  const tone = now.verdict === 'safe' && instancesAtRisk(evacuation) > 0 ? 'mind' : TONES[now.verdict];
   return h(
     'section',
     { class: `verdict ${tone}`, 'aria-live': 'polite', key: 'verdict' },
@@ -99,15 +107,17 @@ function illHosts(ill: readonly HostNow[], texts: Texts): Element {
   );
 }
 
-function hosts(now: Now, texts: Texts): Element {
+function hosts(known: Known, texts: Texts): Element {
+  const trouble = known.evacuation?.trouble ?? null;
   return h(
     'section',
     { key: 'hosts' },
     h('div', { class: 'head' }, h('h2', {}, texts.hosts.title)),
+    trouble !== null && h('p', { class: 'small soft', key: 'trouble' }, texts.evacuation.unknown(trouble)),
     h(
       'div',
       { class: 'hosts' },
-      hostGroups(now.hosts).map((group) => host(group, now.at, texts)),
+      hostGroups(known.now.hosts).map((group) => host(group, known, texts)),
     ),
   );
 }
@@ -119,7 +129,7 @@ const STATE_TONES: Readonly<Record<HostNow['state'], Tone>> = {
   asking: 'mute',
 };
 
-function host({ first, names }: HostGroup, now: string, texts: Texts): Element {
+function host({ first, names }: HostGroup, { now: { at: now }, evacuation }: Known, texts: Texts): Element {
   const { hosts: say } = texts;
   const { name, state, roles, holds, ifLost, since, reason, outOfUse } = first;
   const cost = costWords(ifLost, texts);
@@ -131,7 +141,7 @@ function host({ first, names }: HostGroup, now: string, texts: Texts): Element {
           !isOut && h('p', { class: 'small soft' }, reason ?? ''),
         ]
       : [
-          h('p', {}, cost.text),
+          ...hostImpact({ names, effects: ifLost, evacuation }, texts),
           holds.length > 0 && h('p', { class: 'small soft' }, say.holds(texts.list(holds))),
           ifLost.length > 0 && why(ifLost, texts),
         ];

@@ -31,6 +31,7 @@ const SAFE = `
 .host{display:grid;gap:.5rem;align-content:start;border-left:4px solid var(--line)}
 .host.stops,.host.away{border-left-color:var(--bad)}.host.part,.host.ill,.host.out{border-left-color:var(--mind)}.host.waits,.host.nothing{border-left-color:var(--good)}
 .host header{display:flex;align-items:center;gap:.5rem;flex-wrap:wrap}.host header .chip{margin-left:auto}.host h3{overflow-wrap:anywhere}
+.outcome summary{color:inherit}.outcome p{margin-top:.3rem;overflow-wrap:anywhere}
 .why{font-size:.85rem;margin-top:.5rem}.why td{padding:.35rem 0}.why td+td{text-align:right;white-space:nowrap;padding-left:.8rem}.why small{white-space:normal}
 .rows{display:grid}.rows>li{display:flex;align-items:center;gap:.3rem .8rem;padding:.5rem 0;border-top:1px solid var(--line);flex-wrap:wrap}.rows>li:first-child{border-top:0}.rows .name{flex:1 1 7rem;min-width:0;overflow-wrap:anywhere}.rows small{display:block;color:var(--soft)}.alerts .name{flex-basis:20rem}
 .rows.many{grid-template-columns:repeat(auto-fill,minmax(min(100%,21rem),1fr));gap:0 2rem}.rows.many>li{border-top:1px solid var(--line)}

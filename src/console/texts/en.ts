@@ -1,6 +1,6 @@
 // Every sentence of the console, in English. Other languages have the same keys (languages.ts).
-import { formatDuration, listed } from '../../lib/text.ts';
-import { CAPABILITY_WORDS, WITHOUT } from '../../model/user-words.ts';
+import { formatDuration, listed, plural } from '../../lib/text.ts';
+import { CAPABILITY_WORDS, EVACUATION_WORDS, WITHOUT } from '../../model/user-words.ts';
 import { EN_COMPONENTS } from './en-names.ts';
 
 export const EN = {
@@ -50,6 +50,7 @@ export const EN = {
 
   verdict: {
     safe: 'The cloud tolerates the loss of any one server.',
+    servicesSafe: 'Services tolerate the loss of any one server, but not all instances do.',
     exposed: (hosts: string) => `Services are up, but ${hosts} must not fail.`,
     exposedMany: (count: number) => `Services are up, but none of ${count} servers may fail.`,
     'part-lost': 'Partial outage: a service is down for some users.',
@@ -64,6 +65,8 @@ export const EN = {
     instancesStop: 'Instances of a compute server stop with it, until it is back.',
     instancesRestart: (time: string) =>
       `The instances of a failed compute host crash and are restarted on other hosts, in about ${time}.`,
+    instancesAtRisk: (count: number) => `At risk of staying down or losing data: ${plural(count, 'running instance')}.`,
+    instancesReboot: (count: number) => `Would crash and reboot on another host: ${plural(count, 'running instance')}.`,
     stopped: (what: string) => `Down for all users: ${what}.`,
     stoppedPart: (what: string) => `Down for some users: ${what}.`,
     ifOne: (what: string) => `If one of them fails, all users lose: ${what}.`,
@@ -106,6 +109,13 @@ export const EN = {
       arbiter: 'witness',
       deploy: 'deploy',
     } as Readonly<Record<string, string>>,
+  },
+
+  evacuation: {
+    outcomes: EVACUATION_WORDS,
+    onHost: 'Its running instances crash:',
+    onHosts: 'Running instances on these servers, if their own server fails:',
+    unknown: (why: string) => `Predictions for instances use the spec only, because the cloud did not answer: ${why}`,
   },
 
   spare: {

@@ -131,3 +131,21 @@ export const KO_CAPABILITIES = {
   'load-balancer': '로드 밸런서 생성',
   'instance-survival': '그 서버의 인스턴스',
 };
+
+export const KO_EVACUATION = {
+  outcomes: {
+    'no-instance-ha': '복구 안 됨: 인스턴스 HA가 꺼져 있음',
+    'no-fencing': '복구 안 됨: 호스트를 펜싱할 수 없음',
+    'local-disk': '복구 안 됨: 로컬 디스크',
+    'no-capacity': '복구 안 됨: 다른 호스트의 용량 부족',
+    'evacuation-blocked': '복구 안 됨: 대피에 필요한 서비스나 호스트가 부족함',
+    'lvm-volume': '연결된 LVM 볼륨이 이 호스트에 있으면 복구 안 됨',
+    'not-evacuable': '복구 안 됨: 일시 정지, 레스큐, 마이그레이션 또는 작업 중',
+    'opted-out': '복구 안 됨: 인스턴스 HA에서 제외됨',
+    rebuilt: '다른 호스트에서 재구축됨, 로컬 데이터는 모두 손실',
+    reboots: '다른 호스트에서 재부팅됨',
+  },
+  onHost: '실행 중인 인스턴스가 중단됩니다:',
+  onHosts: '각 서버에 장애가 날 때 그 서버에서 실행 중인 인스턴스:',
+  unknown: (why: string): string => `클라우드가 응답하지 않아 스펙만으로 인스턴스를 예측합니다: ${why}`,
+};

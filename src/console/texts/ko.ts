@@ -1,6 +1,6 @@
 // The console in Korean.
 import type { Texts } from './en.ts';
-import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS } from './ko-names.ts';
+import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS, KO_EVACUATION } from './ko-names.ts';
 
 /** `1.3초`, `2분 23초`, `4시간 5분` */
 function duration(seconds: number): string {
@@ -23,6 +23,7 @@ export const KO: Texts = {
   capabilities: KO_CAPABILITIES,
   components: KO_COMPONENTS,
   drills: KO_DRILLS,
+  evacuation: KO_EVACUATION,
 
   logIn: {
     title: '로그인',
@@ -60,6 +61,7 @@ export const KO: Texts = {
 
   verdict: {
     safe: '어떤 서버든 한 대의 장애를 견딜 수 있습니다.',
+    servicesSafe: '서비스는 서버 한 대의 장애를 견디지만, 견디지 못하는 인스턴스가 있습니다.',
     exposed: (hosts) => `모두 작동하지만 ${hosts}은(는) 고장 나면 안 됩니다.`,
     exposedMany: (count) => `모두 작동하지만 서버 ${count}대 중 한 대도 고장 나면 안 됩니다.`,
     'part-lost': '부분 장애: 일부 사용자가 서비스를 쓸 수 없습니다.',
@@ -74,6 +76,8 @@ export const KO: Texts = {
     instancesStop: '컴퓨트 서버가 고장 나면 그 서버의 인스턴스는 서버가 돌아올 때까지 멈춥니다.',
     instancesRestart: (time) =>
       `장애가 난 컴퓨트 호스트의 인스턴스는 중단되고 약 ${time} 뒤에 다른 호스트에서 재시작됩니다.`,
+    instancesAtRisk: (count) => `복구되지 않거나 데이터를 잃을 수 있는 인스턴스: ${count}개.`,
+    instancesReboot: (count) => `중단된 뒤 다른 호스트에서 재부팅되는 인스턴스: ${count}개.`,
     stopped: (what) => `모두에게 멈춤: ${what}.`,
     stoppedPart: (what) => `일부에게 멈춤: ${what}.`,
     ifOne: (what) => `그중 한 대가 고장 나면 모두에게 멈추는 것: ${what}.`,

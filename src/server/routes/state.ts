@@ -1,11 +1,13 @@
 // The state of the cluster, once and as a stream, and what the loss of anything would cost.
 import { z } from 'zod';
+import { Evacuation } from '../../console/contract/evacuation.ts';
 import { Effect, Now } from '../../console/contract/now.ts';
+import { predictEvacuation } from '../evacuation.ts';
 import { NOTHING, route } from '../route.ts';
 import type { Route } from '../route.ts';
 import type { Behind } from './behind.ts';
 
-export function stateRoutes({ live }: Pick<Behind, 'live'>): readonly Route[] {
+export function stateRoutes({ live, cloud }: Pick<Behind, 'live' | 'cloud'>): readonly Route[] {
   return [
     route({
       method: 'GET',
@@ -35,6 +37,15 @@ export function stateRoutes({ live }: Pick<Behind, 'live'>): readonly Route[] {
       input: z.strictObject({ element: z.string().max(200).describe('As `simulate` names it: host/ctl1, rack/r1') }),
       answer: z.object({ effects: z.array(Effect) }),
       handle: ({ element }) => ({ effects: live.costOf(element) }),
+    }),
+    route({
+      method: 'GET',
+      path: '/api/v1/evacuation',
+      role: 'look',
+      summary: 'Which running instances would reboot elsewhere, and which would stay down, if their host failed now',
+      input: NOTHING,
+      answer: Evacuation,
+      handle: async () => predictEvacuation(live.state(), cloud),
     }),
   ];
 }

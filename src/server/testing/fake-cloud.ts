@@ -5,6 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 const PAGE = 1000;
+const POWER_STATES: Readonly<Record<string, number>> = { ERROR: 0, PAUSED: 3, SHUTOFF: 4 };
 const SCREEN = 'https://cloud.example.org:6080/vnc_lite.html?path=%3Ftoken%3Dmade-up';
 /** Beside the administrator, whose password is any. Theirs is `password of NAME`. */
 const ROLES: Readonly<Record<string, readonly string[]>> = {
@@ -19,6 +20,8 @@ interface FakeInstance {
   status: string;
   host: string;
   metadata?: Record<string, string>;
+  bootsFromVolume?: boolean;
+  ephemeral?: number;
 }
 
 export interface FakeCloud {
@@ -164,7 +167,10 @@ function projects(): readonly unknown[] {
   return Array.from({ length: 12 }, (_, index) => ({ id: `p${index}`, name: `course-${index + 1}` }));
 }
 
-function serverOf({ id, name, status, host, metadata = {} }: FakeInstance, index: number) {
+function serverOf(
+  { id, name, status, host, metadata = {}, bootsFromVolume = false, ephemeral = 0 }: FakeInstance,
+  index: number,
+) {
   return {
     metadata,
     id,
@@ -174,7 +180,10 @@ function serverOf({ id, name, status, host, metadata = {} }: FakeInstance, index
     created: '2026-12-01T08:00:00Z',
     'OS-EXT-SRV-ATTR:host': host,
     'OS-EXT-STS:task_state': null,
-    flavor: { original_name: 'm1.small', vcpus: 2, ram: 4096, disk: 20 },
+    'OS-EXT-STS:power_state': POWER_STATES[status] ?? 1,
+    'os-extended-volumes:volumes_attached': bootsFromVolume ? [{ id: `volume-${id}` }] : [],
+    image: bootsFromVolume ? '' : { id: 'an-image' },
+    flavor: { original_name: 'm1.small', vcpus: 2, ram: 4096, disk: 20, ephemeral },
     addresses: { private: [{ addr: `10.8.${Math.floor(index / 250)}.${(index % 250) + 2}` }] },
   };
 }
