@@ -58,6 +58,15 @@ describe('after a total outage', () => {
     expect(told(decide(read(stopped(5), half, stopped(9))))).toEqual([`ctl3 ${START}`, `ctl1 ${JOIN}`, `ctl2 ${JOIN}`]);
   });
 
+  it('bootstraps from an unsafe grastate.dat only if no intact member has the same seqno', () => {
+    const unsafe = stopped(9, A, { grastate: { uuid: NONE, seqno: -1, safe: false } });
+    expect(told(decide(read(stopped(9), stopped(8), unsafe)))[0]).toBe(`ctl1 ${START}`);
+    expect(told(decide(read(unsafe, unsafe, unsafe)))).toEqual([`ctl3 ${START}`, `ctl1 ${JOIN}`, `ctl2 ${JOIN}`]);
+    const ahead = decide(read(stopped(8), stopped(8), unsafe));
+    expect(told(ahead)).toEqual([`ctl3 ${FRESH}`, `ctl1 ${ASIDE}`, `ctl2 ${ASIDE}`]);
+    expect(ahead).toMatchObject({ warnings: [expect.stringContaining('--without ctl3')] });
+  });
+
   it('refuses two clusters and names both, until one is given up', () => {
     const views = read(stopped(100), stopped(200), stopped(5, B));
     const verdict = decide(views);

@@ -146,6 +146,8 @@ function patienceFor({ status, unit, founds }: GaleraEvidence): number {
 
 interface Copy extends Position {
   readonly host: string;
+  /** grastate.dat has the UUID. Galera clears it in a schema change or an inconsistency, and then bootstraps under a new one. */
+  readonly intact: boolean;
 }
 
 function afterOutage(views: readonly View[], options: RecoveryOptions): RecoveryVerdict {
@@ -155,14 +157,11 @@ function afterOutage(views: readonly View[], options: RecoveryOptions): Recovery
   if (unknown.length > 0) return unreadable(unknown);
   const copies = counted.flatMap(({ host, view }): readonly Copy[] => {
     const copy = copyOf(view);
-    return typeof copy === 'object' ? [{ host, ...copy }] : [];
+    return typeof copy === 'object' ? [{ host, ...copy, intact: view.grastate?.uuid === copy.uuid }] : [];
   });
   if (new Set(copies.map(({ uuid }) => uuid)).size > 1) return twoClusters(copies);
-  // Of equals the last: the load balancers prefer it as the writer.
-  const best = copies.reduce<Copy | undefined>(
-    (most, copy) => (most === undefined || copy.seqno >= most.seqno ? copy : most),
-    undefined,
-  );
+  // Of equals the last intact one: the load balancers prefer the last as the writer.
+  const best = copies.toSorted((a, b) => a.seqno - b.seqno || Number(a.intact) - Number(b.intact)).at(-1);
   return best === undefined ? nothingHeld(counted) : startFrom(best, views, options);
 }
 
@@ -194,8 +193,9 @@ function nothingHeld(counted: readonly Read[]): RecoveryVerdict {
 
 function startFrom(best: Copy, views: readonly View[], { without }: RecoveryOptions): RecoveryVerdict {
   const givenUp = views.filter(({ host }) => without.includes(host));
-  const fresh = givenUp.length > 0;
   const others = views.filter((view): view is Read => view.read && view.host !== best.host);
+  const unsafe = !best.intact && others.some(({ view }) => view.grastate?.uuid === best.uuid);
+  const fresh = givenUp.length > 0 || unsafe;
   const follow = others.map(({ host, view }): RecoveryStep => {
     const copy = copyOf(view);
     return fresh && typeof copy === 'object'
@@ -207,10 +207,14 @@ function startFrom(best: Copy, views: readonly View[], { without }: RecoveryOpti
     kind: 'steps',
     steps: [bootstrapStep(best.host, fresh), ...follow],
     warnings: fresh
-      ? givenUp.map((view) => lossOf(view, best))
+      ? [...givenUp.map((view) => lossOf(view, best)), ...(unsafe ? [unsafeWarning(best)] : [])]
       : [`no transaction is lost: ${best.host} has the highest position, ${best.seqno}, of all that count`],
     left: off,
   };
+}
+
+function unsafeWarning({ host, seqno }: Copy): string {
+  return `${host} has the highest seqno, ${seqno}, but stopped during a schema change or as inconsistent. Check its MariaDB log; to continue from the others instead: --without ${host}`;
 }
 
 /** What giving a host up may cost, in transactions. */

@@ -4,6 +4,7 @@
 # The rule is that of `hastack recover`: stop the servers that run without a Primary component, then bootstrap from the
 # highest seqno. Members read each other's state from galera-check (GET /stopped):
 #   UUID:SEQNO          waits at the gate and can bootstrap
+#   unsafe UUID:SEQNO   waits at the gate, but grastate.dat lost the UUID in a schema change or an inconsistency
 #   stopped UUID:SEQNO  is down and will not bootstrap
 #   empty               is down and has no data
 #   stalled             runs or starts without a Primary component
@@ -98,7 +99,10 @@ recovered_state() {
   position=''
   [ ! -f "$DATA/ibdata1" ] || position=$(galera_position)
   position=${position%%,*}
-  if is_position "$position"; then echo "$position"; return; fi
+  if is_position "$position"; then
+    if [ "$(grastate uuid)" = "${position%:*}" ]; then echo "$position"; else echo "unsafe $position"; fi
+    return
+  fi
   case ${position%:*}/$(grastate uuid) in
     "$NO_CLUSTER/" | "$NO_CLUSTER/$NO_CLUSTER") echo empty ;;
     # An interrupted SST. A directory without grastate.dat may only be unmounted, and does not count as empty.
@@ -114,15 +118,18 @@ saved_state() {
 }
 
 # True if all members are down and none is ahead of this one. Among equals that can bootstrap, the last one wins.
+# An unsafe member bootstraps under a new UUID, which only unsafe and empty members would join.
 elected() {
-  is_position "$own" || return 1
+  ours=${own#unsafe }
+  is_position "$ours" || return 1
   later=false
   for member in $MEMBERS; do
     if [ "$member" = "$OWN" ]; then later=true; continue; fi
     state=$(state_of "$member") || return 1
     [ "$state" != empty ] || continue
-    theirs=${state#stopped }
-    is_position "$theirs" && [ "${theirs%:*}" = "${own%:*}" ] && [ "${theirs#*:}" -le "${own#*:}" ] || return 1
+    [ "$ours" = "$own" ] || [ "${state%% *}" = unsafe ] || return 1
+    theirs=$(position_in "$state")
+    is_position "$theirs" && [ "${theirs%:*}" = "${ours%:*}" ] && [ "${theirs#*:}" -le "${ours#*:}" ] || return 1
     if $later && [ "$state" = "$own" ]; then return 1; fi
   done
 }
@@ -130,7 +137,7 @@ elected() {
 all_peers_wait() {
   for peer in $PEERS; do
     state=$(state_of "$peer") || return 1
-    case $state in stalled | empty) ;; *) is_position "${state#stopped }" || return 1 ;; esac
+    case $state in stalled | empty) ;; *) is_position "$(position_in "$state")" || return 1 ;; esac
   done
 }
 
@@ -174,6 +181,7 @@ publish() { install -d -m 755 "${STATE%/*}" && echo "$1" >"$STATE.new" && mv "$S
 withdraw() { rm -f "$POSITION" "$STATE" "$SINCE"; }
 in_use() { [ -e "$HANDS_OFF" ] || pgrep -x mariadbd >/dev/null; }
 grastate() { sed -n "s/^$1: *//p" "$DATA/grastate.dat" 2>/dev/null; }
+position_in() { case $1 in 'stopped '* | 'unsafe '*) echo "${1#* }" ;; *) echo "$1" ;; esac; }
 is_position() { [ "${1%:*}" != "$NO_CLUSTER" ] && printf '%s\n' "$1" | grep -Eqx '[0-9a-f-]{36}:[0-9]+'; }
 is_primary() { curl -sf --noproxy '*' -m 2 -o /dev/null "http://$1:$CHECK_PORT/primary"; }
 state_of() { curl -s --noproxy '*' -m 2 "http://$1:$CHECK_PORT/stopped"; }

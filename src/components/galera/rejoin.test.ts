@@ -9,6 +9,7 @@ import { A, B, HOSTS, NONE, START, decide, read, stopped, told } from './testing
 const LONG = { timeout: 120_000 };
 const bootstraps = (events: readonly string[]): readonly string[] =>
   events.flatMap((event) => /^bootstrap (.*)/.exec(event)?.[1] ?? []);
+const unsafe = (seqno: number): Member => ({ ...member('gated', seqno, NONE), innodb: `${A}:${seqno}` });
 
 describe('with every member reachable', LONG, () => {
   it.each<[readonly State[], readonly number[]]>([
@@ -31,11 +32,17 @@ describe('with every member reachable', LONG, () => {
   it.each<[string, Member]>([
     ['is new', member('gated', -1, NONE)],
     ['was in an SST', { ...member('gated', -1, NONE), innodb: '', '.sst/part': '' }],
+    ['has the same seqno and an unsafe grastate.dat', unsafe(9)],
     ['hangs in its shutdown', { ...member('nonPrimary', 1), hangs: '' }],
   ])('recovers although a member %s', async (_, third) => {
     const cluster = await FakeCluster.of(member('gated', 9), member('gated', 8), third);
     expect(bootstraps(await cluster.rounds(8))).toEqual(['ctl1']);
     expect(cluster.primaries()).toEqual(HOSTS);
+  });
+
+  it('recovers after all members crashed in a schema change', async () => {
+    const cluster = await FakeCluster.of(unsafe(9), unsafe(9), unsafe(8));
+    expect([await cluster.rounds(8), cluster.primaries()]).toEqual([['bootstrap ctl2'], HOSTS]);
   });
 
   it('recovers without starting or opening a member that an operator stopped', async () => {
@@ -56,6 +63,7 @@ describe('no member bootstraps', LONG, () => {
     ['is unreachable', { ...member('gated', 1), cut: '' }],
     ['becomes unreachable after the election', { ...member('gated', 1), 'cut-at-mark': '' }],
     ['was stopped and is ahead', member('stopped', 10)],
+    ['is ahead with an unsafe grastate.dat', unsafe(10)],
     ['was stopped uncleanly', member('stopTimedOut', 1)],
     ['belongs to another cluster', member('gated', 1, B)],
     ['has an unreadable position', { ...member('gated', 1), innodb: '' }],
