@@ -38,7 +38,7 @@ availability:
   tiers:
     critical: { survives: [host, rack], within: 10s }
     standard: { survives: [host], within: 60s }
-    # booting instances: for up to 3 minutes Neutron gives some of the new ports to the lost host
+    # booting instances: requests that the lost host was handling must time out first
     relaxed: { survives: [host], within: 3min }
   capabilities: { identity: critical, images: standard, dashboard: standard, instances: relaxed }
 

@@ -36,7 +36,7 @@ availability:
   tiers:
     critical: { survives: [host], within: 2min }
     standard: { survives: [host], within: 3min }
-    # booting instances: for up to 3 minutes Neutron gives some of the new ports to the lost host
+    # booting instances: requests that the lost host was handling must time out first
     relaxed: { survives: [host], within: 3min }
   capabilities: { identity: critical, images: standard, dashboard: standard, instances: relaxed }
 

@@ -2,11 +2,13 @@
 // active on every network host. Routers, DHCP and the data path are OVN's (ovn-host), or those of agents
 // (neutron-ovs-agent, neutron-l3-agent, neutron-dhcp-agent).
 // Manual: https://docs.openstack.org/neutron/2025.1/admin/
+import apiProgram from '#programs/neutron/api.py';
 import type { Cluster } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import type { EndpointContribution, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
+import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { BUSY } from '../shared/balancer.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
@@ -31,7 +33,7 @@ import {
   neutronConf,
   neutronUwsgi,
 } from './config.ts';
-import { HASH_RING } from './hash-ring.ts';
+import { API_WITH_REPLAY, HASH_RING } from './hash-ring.ts';
 
 const API = 'neutron-api';
 const RPC = 'neutron-rpc-server';
@@ -139,6 +141,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       notifies: [...own.notifies, ...agentUnits(ctx)],
     }),
     configFile(ctx, { path: ML2_CONF, format: 'ini', tree: ml2Conf(ctx), ...own }),
+    ...(withOvn(ctx.cluster) ? [file({ path: API_WITH_REPLAY, content: apiProgram, notifies: [`unit:${API}`] })] : []),
     configFile(ctx, { path: INI, format: 'ini', tree: neutronUwsgi(ctx), notifies: [`unit:${API}`] }),
     ...unitFiles(ctx),
     unit(API, { group: NAME }),

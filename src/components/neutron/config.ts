@@ -19,6 +19,7 @@ import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../shared/ovn.ts';
 import { providerNetworks } from '../shared/provider-networks.ts';
 import { MIDDLEWARE, POLICY, concurrencySection } from '../oslo/sections.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
+import { API_WITH_REPLAY, REPLAY_SECONDS } from './hash-ring.ts';
 
 export const NAME = 'neutron';
 export const PORT = 9696;
@@ -147,7 +148,9 @@ export function neutronUwsgi(ctx: HostContext): ConfigTree {
     endpoint: NAME,
     address: ctx.address('internal'),
     port: PORT,
-    wsgiFile: '/usr/bin/neutron-api',
+    ...(withAgents(ctx.cluster)
+      ? { wsgiFile: '/usr/bin/neutron-api' }
+      : { wsgiFile: API_WITH_REPLAY, environment: [`HASTACK_PORT_REPLAY_SECONDS=${REPLAY_SECONDS}`] }),
     modules: ['neutron.cmd.server', 'neutron.plugins.ml2.plugin'],
     processes: apiProcesses(ctx.cluster),
     threads: 1,

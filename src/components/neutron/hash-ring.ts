@@ -1,30 +1,26 @@
-// What OVN reports of a port is worked on by one Neutron API process of all hosts: a hash ring in the database says which.
-// A dead or frozen host stays in the ring for a while, and what is handed to it is lost: Nova never learns that the port of
-// a new instance is up, and the instance ends in ERROR after vif_plugging_timeout. Nothing of it can be configured.
+// A hash ring assigns each OVN event to one Neutron API worker, and keeps a dead or frozen worker for up to three minutes.
+// Its timeouts are constants, and shorter ones would empty the ring during a database outage. Instead, the surviving
+// workers replay the "port up" events that Nova waits for (api.py).
 // Source: neutron 26.0 (2025.1), neutron/common/ovn/constants.py HASH_RING_*, hash_ring_manager.py
 import type { FailureRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
 
-/** Seconds: who has not touched its entry for so long is out; how often it does; how old a copy of the ring may be. */
-const RING = { forgets: 120, touched: 15, copied: 60 } as const;
+/** Neutron names its log after this file. */
+export const API_WITH_REPLAY = '/usr/local/lib/hastack/neutron-api';
 
-const forgotten: Interruption = {
+/** The owner of an event gets between this time and twice as long to handle it. */
+export const REPLAY_SECONDS = 5;
+
+const replayed: Interruption = {
   terms: [
     {
-      name: 'some new ports are handed to the lost host, and their instances end in ERROR, until the hash ring forgets it',
-      // Whose ports the others work on notices nothing.
-      seconds: seconds(0, RING.forgets - RING.touched / 2, RING.forgets),
-      source: `neutron HASH_RING_NODES_TIMEOUT (${RING.forgets} s)`,
-    },
-    {
-      name: 'the other hosts read the ring again',
-      seconds: seconds(0, RING.copied / 2, RING.copied),
-      source: `neutron HASH_RING_CACHE_TIMEOUT (${RING.copied} s)`,
+      name: 'another API worker activates the new ports that the hash ring assigned to the lost host',
+      seconds: seconds(0, 1.5 * REPLAY_SECONDS, 2 * REPLAY_SECONDS),
+      source: 'neutron-api-uwsgi.ini HASTACK_PORT_REPLAY_SECONDS',
     },
   ],
-  improve:
-    'no option does; with more hosts that run Neutron the lost one stands for fewer of the new ports. Delete an instance in ERROR and boot it again',
+  improve: 'with more hosts that run Neutron, fewer new ports are delayed',
 };
 
 /** A process that was killed is started again under its old entry, and looks at every port then. */
-export const HASH_RING: FailureRule['interruption'] = { 'process-frozen': forgotten, 'host-power': forgotten };
+export const HASH_RING: FailureRule['interruption'] = { 'process-frozen': replayed, 'host-power': replayed };

@@ -93,9 +93,8 @@ export interface Within {
 
 const WITHIN: Within = { critical: '10s', standard: '60s' };
 const PROMISED = 'identity: critical, images: standard, dashboard: standard, instances: relaxed';
-/** For so long Neutron hands new ports to a host that was lost (components/neutron/hash-ring.ts). */
 const RELAXED = `
-    # booting instances: for up to 3 minutes Neutron gives some of the new ports to the lost host
+    # booting instances: requests that the lost host was handling must time out first
     relaxed: { survives: [host], within: 3min }`;
 
 export function availability(engine: string, survives: string, within: Within = WITHIN): string {
