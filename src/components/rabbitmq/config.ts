@@ -22,8 +22,9 @@ export const NET_TICKTIME = 10;
 
 /**
  * Seconds without a TCP acknowledgement until a member is disconnected. The kernel of a host whose RabbitMQ only stalls
- * keeps acknowledging, so this detects dead hosts and partitions early while stalls get all of NET_TICKTIME. It allows
- * four retransmissions. Manual: tcp(7) TCP_USER_TIMEOUT
+ * keeps acknowledging, so this detects dead hosts and partitions early. A stall gets all of NET_TICKTIME only while the
+ * receive buffer has space: the timeout also ends a connection whose window stays zero. It allows four retransmissions.
+ * Manual: tcp(7) TCP_USER_TIMEOUT
  */
 export const UNREACHABLE_SECONDS = 4;
 
