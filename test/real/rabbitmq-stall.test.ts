@@ -1,4 +1,4 @@
-// A stalled broker's receive buffer fills, so TCP_USER_TIMEOUT can end one of its connections before net_ticktime does.
+// A stalled broker's receive buffer fills, so a TCP_USER_TIMEOUT would end one of its connections before net_ticktime does.
 // On deployed twins with the members ctl1 to ctl3:
 //   HASTACK_TWINS=examples/three-controllers.yaml npx vitest run --project real test/real/rabbitmq-stall.test.ts
 import { setTimeout as sleep } from 'node:timers/promises';

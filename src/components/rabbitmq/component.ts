@@ -24,8 +24,6 @@ import {
   STREAM_REPLICATION,
   INTER_NODE_TLS_PATH,
   NET_TICKTIME,
-  UNREACHABLE_SECONDS,
-  advancedConfig,
   epmdSocket,
   interNodeTls,
   rabbitmqConf,
@@ -137,7 +135,15 @@ function memberResources(ctx: HostContext): readonly Resource[] {
     apiLogin(ctx),
     unit('epmd.socket'),
     unit('rabbitmq-server', { group: 'rabbitmq' }),
-    file({ path: ADVANCED_CONFIG, content: advancedConfig(copiesOf(ctx)), notifies: [UNIT] }),
+    ...(copiesOf(ctx) === undefined
+      ? []
+      : [
+          file({
+            path: ADVANCED_CONFIG,
+            content: `[{rabbit, [{quorum_cluster_size, ${copiesOf(ctx)}}]}].\n`,
+            notifies: [UNIT],
+          }),
+        ]),
     ...gateResources(ctx),
     ...rejoinResources(ctx),
   ];
@@ -173,15 +179,6 @@ function failure(ctx: ClusterContext): FailureRule {
       },
     ],
   };
-  const unreachable: Interruption = {
-    terms: [
-      {
-        name: 'TCP gives up on the unreachable member; up to two reconnection attempts take as long each',
-        seconds: seconds(UNREACHABLE_SECONDS, UNREACHABLE_SECONDS + 1, 3 * UNREACHABLE_SECONDS + 1),
-        source: 'advanced.config TCP_USER_TIMEOUT',
-      },
-    ],
-  };
   const killed: Interruption = {
     terms: [{ name: 'a new leader is elected', seconds: seconds(0.2, 0.25, 2), source: 'measured: 0.22 to 0.24 s' }],
   };
@@ -192,9 +189,9 @@ function failure(ctx: ClusterContext): FailureRule {
     interruption: {
       'process-killed': killed,
       'process-frozen': silent,
-      'host-power': unreachable,
-      'host-isolated': unreachable,
-      'nic-cut': unreachable,
+      'host-power': silent,
+      'host-isolated': silent,
+      'nic-cut': silent,
     },
   };
 }

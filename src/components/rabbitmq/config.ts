@@ -21,14 +21,6 @@ export const ADMIN_SECRET = 'rabbitmq/admin';
 export const NET_TICKTIME = 10;
 
 /**
- * Seconds without a TCP acknowledgement until a member is disconnected. The kernel of a host whose RabbitMQ only stalls
- * keeps acknowledging, so this detects dead hosts and partitions early. A stall gets all of NET_TICKTIME only while the
- * receive buffer has space: the timeout also ends a connection whose window stays zero. It allows four retransmissions.
- * Manual: tcp(7) TCP_USER_TIMEOUT
- */
-export const UNREACHABLE_SECONDS = 4;
-
-/**
  * Followers elect a new queue leader after one to two of these intervals of silence, even if the connection breaks
  * sooner; the default is 5 s. A needless election loses no message. Source: Ra 2.14, ra_server_proc.erl
  */
@@ -79,17 +71,6 @@ function formation(nodes: readonly string[]): OptionTable {
     cluster_partition_handling: 'pause_minority',
     'raft.adaptive_failure_detector.poll_interval': LEADER_POLL_MS,
   };
-}
-
-/** `replicas`: of each quorum queue, if not RabbitMQ's default. */
-export function advancedConfig(replicas: number | undefined): string {
-  // IPPROTO_TCP, TCP_USER_TIMEOUT. As a default for all outgoing connections it also limits the epmd lookups of lost
-  // members, which delay pause_minority.
-  const timeout = `{raw, 6, 18, <<${UNREACHABLE_SECONDS * 1000}:32/native>>}`;
-  const rabbit = replicas === undefined ? '' : `,\n {rabbit, [{quorum_cluster_size, ${replicas}}]}`;
-  return `[{kernel, [{inet_dist_listen_options, [${timeout}]},
-           {inet_default_connect_options, [{nodelay, true}, ${timeout}]}]}${rabbit}].
-`;
 }
 
 export function rabbitmqEnv(ctx: HostContext): ConfigTree {

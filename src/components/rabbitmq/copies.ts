@@ -11,7 +11,7 @@ import { nodeName } from './config.ts';
 /** Not their statistics, which are gathered from all members. */
 const QUEUES = askApi('queues?disable_stats=true&columns=vhost,name,type,state,members,arguments');
 
-/** For what rabbitmq.conf has no word. */
+/** For what rabbitmq.conf has no word; absent where RabbitMQ's defaults do. */
 export const ADVANCED_CONFIG = '/etc/rabbitmq/advanced.config';
 
 /**
