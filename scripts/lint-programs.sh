@@ -1,5 +1,6 @@
 #!/bin/sh
 # flake8 on every .py file and ShellCheck on every .sh file, except samples of other people's files and golden files.
+# mypy on the host programs.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -13,4 +14,9 @@ each() {
 status=0
 each '*.py' flake8 --max-line-length 120 || status=1
 each '*.sh' shellcheck || status=1
+# One component at a time: their module names may collide. OpenStack's libraries have no type annotations.
+for component in src/components/*/; do
+  find "$component" -name __golden__ -prune -o -type f -name '*.py' \
+    -exec mypy --strict --disable-error-code import --no-error-summary --cache-dir build/mypy {} + || status=1
+done
 exit "$status"

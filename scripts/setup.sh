@@ -71,6 +71,7 @@ need python3-openstackclient /usr/lib/python3/dist-packages/openstackclient 'tes
 need python3-heatclient /usr/lib/python3/dist-packages/heatclient 'tests: the stack of the resident tenant'
 need chromium chromium 'tests: the console in a browser'
 need flake8 flake8 'tests: lints Python programs'
+need mypy mypy 'tests: checks the types of host programs'
 need shellcheck shellcheck 'tests: lints shell scripts'
 need python3-aiosmtpd /usr/lib/python3/dist-packages/aiosmtpd 'tests: alerts arrive by mail'
 need prometheus promtool 'tests: alert rules are tried with it'

@@ -37,8 +37,8 @@ describe('three-controllers: public VIP on ctl1, internal on ctl2, writes on ctl
       'process/ctl1/haproxy/frozen → identity 3.02',
       'process/ctl3/haproxy/frozen → identity ok',
       'process/ctl1/rabbitmq/frozen → instances 10, identity ok',
-      // Neutron's hash ring gives new ports to the lost host for 120 s less half of 15 s, and is read again after 30 s.
-      'process/ctl1/neutron-api/frozen → instances 142.5, north-south ok',
+      // The other workers replay its port events after 5 to 10 s.
+      'process/ctl1/neutron-api/frozen → instances 7.5, north-south ok',
       'process/ctl1/neutron-api → instances ok',
       'rack/r1 → identity 1.3',
       // Power a feeds two of the three.
@@ -163,7 +163,7 @@ describe('ceph: images and volumes on sto1 to sto3', () => {
     // Started again after a second; its queue keeps the requests.
     'process/cmp1/nova-compute → instances 10',
     'process/cmp1/nova-compute/frozen → instances 60',
-    'host/ctl1 → identity 1.3, images 2.55, volumes 10, instances 142.5, disk-io ok',
+    'host/ctl1 → identity 1.3, images 2.55, volumes 10, instances 10, disk-io ok',
     'host/ctl1 + host/ctl2 → identity down, disk-io ok, east-west ok',
     'rack/r1 → images 6.8, identity 1.3, instance-survival part',
     'power/a → disk-io down, identity down',
@@ -248,7 +248,7 @@ describe('two-node-drbd: everything active on srv1, the internal VIP on srv2', (
     'rack/r1 → identity down',
     'nic/srv1/management → identity 0.532',
     // DRBD 3, both ask the quorum device 8, fencing 5, mirror 7 and 3, MariaDB 5.
-    'nic/srv1/data → identity 31, instance-survival 142.5',
+    'nic/srv1/data → identity 31, instance-survival 63.5',
     // The other server has no say in it: writes wait for DRBD, 3, and for Pacemaker, 1.
     'nic/srv2/data → identity 4, instance-survival ok',
     // Nobody can say whose link is cut, or nobody can switch that server off.

@@ -67,9 +67,11 @@ async function loseQuorum(killed: string, stalled: string, survivor: string): Pr
   const dropIn = `/run/systemd/system/mariadb.service.d/${DATABASE}.conf`;
   const release = async (): Promise<void> => {
     await on(stalled, 'systemctl kill -s CONT mariadb || :');
-    await poll('the stalled member notices', 30, async () => !(await allHave([stalled], 'Primary'))).finally(async () =>
-      on(killed, `rm -f ${dropIn}; systemctl daemon-reload; systemctl restart --no-block mariadb`),
-    );
+    try {
+      await poll('the stalled member notices', 30, async () => !(await allHave([stalled], 'Primary')));
+    } finally {
+      await on(killed, `rm -f ${dropIn}; systemctl daemon-reload; systemctl restart --no-block mariadb`);
+    }
   };
   await on(
     killed,
