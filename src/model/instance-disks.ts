@@ -7,7 +7,7 @@ import { instancesAreShared } from './mirror-share.ts';
 
 const STATE_PATH = '/var/lib/nova';
 /** In order of precedence. */
-const FILES = ['nova-compute.conf', 'nova.conf'];
+const FILES = ['/etc/nova/nova-compute.conf', 'nova-compute.conf', 'nova.conf'];
 
 /** A name that is equal for hosts that see the same disks. Undefined: the disks are local to the host. */
 export function sharedDiskStore(cluster: Cluster, host: string): string | undefined {
