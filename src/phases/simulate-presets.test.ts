@@ -37,7 +37,7 @@ describe('three-controllers: public VIP on ctl1, internal on ctl2, writes on ctl
       'process/ctl1/haproxy/frozen → identity 3.02',
       'process/ctl3/haproxy/frozen → identity ok',
       'process/ctl1/rabbitmq/frozen → instances 10, identity ok',
-      // Neutron's hash ring gives new ports to the lost host for 120 s less half of 15 s, and is read again after 30 s.
+      // The other workers replay its port events after 5 to 10 s.
       'process/ctl1/neutron-api/frozen → instances 7.5, north-south ok',
       'process/ctl1/neutron-api → instances ok',
       'rack/r1 → identity 1.3',
