@@ -218,10 +218,11 @@ it('exports what was made by hand as a file that is taken, and names what it can
   expect(missing.join('\n')).toMatch(/^subnet q\/six\S+ its routes for instances\nnetwork p\/lan: its project/);
 });
 
-it('keeps the group through which the administrator holds its role', async () => {
-  await apply(
-    'groups: { ops: { users: [admin] }, old: {} }\nprojects: { admin: { groups: { ops: admin, old: admin } } }',
-  );
+it.each(['{ users: [admin] }', '{}'])("keeps the group that gives the administrator's role: %s", async (ops) => {
+  // Without the state, this membership looks as if it had been added by hand.
+  await apply('groups: { ops: { users: [admin] } }');
+  rmSync(join(directory, 'state'), { recursive: true });
+  await apply(`groups: { ops: ${ops}, old: {} }\nprojects: { admin: { groups: { ops: admin, old: admin } } }`);
   const removals = await plan('users: {}');
   expect(removals.join()).toContain('group old');
   expect(removals.join()).not.toContain('ops');

@@ -40,7 +40,8 @@ export async function readCloud(
   const keys = namesOf({ ...named, projects, users });
   const wanted = withExistingNumbers(inSpec, { projects: [...keys.project.values()], users: [...keys.user.values()] });
   const lists = wanted === inSpec ? named : withSpecNames(listed, { ...naming, wanted });
-  const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: detailsOf(lists, [...wanted, ...given]) });
+  const details = detailsOf(lists, [...wanted, ...given], session.projectId);
+  const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: details });
   const found = foundObjects({ raw, ...naming });
   return { found, wanted, ids: new Ids(found, new Map(raw.roles.map(({ id, name }) => [name, id]))) };
 }
@@ -57,17 +58,21 @@ function allDetails({ projects, users, groups }: RawLists): Details {
   return { instances: [], quotas: ids(projects), keyPairs: ids(users), members: ids(groups) };
 }
 
-function detailsOf(lists: RawLists, wanted: readonly Spoken[]): Details {
+function detailsOf(lists: RawLists, wanted: readonly Spoken[], adminProject: string): Details {
   const names = namesOf(lists);
   const owners = (kind: Spoken['kind'], of: ReadonlyMap<string, string>): readonly string[] => {
     const keys = new Set(wanted.filter((each) => each.kind === kind).map(({ key }) => ownerOf(key)));
     return [...of].filter(([, key]) => keys.has(key)).map(([id]) => id);
   };
+  // The administrator may hold the admin role through one of these.
+  const adminGroups = lists.assignments.flatMap(({ group, scope }) =>
+    group !== undefined && names.group.has(group.id) && scope.project?.id === adminProject ? [group.id] : [],
+  );
   return {
     instances: owners('instance', names.project),
     quotas: owners('quota', names.project),
     keyPairs: owners('key pair', names.user),
-    members: owners('membership', names.group),
+    members: [...new Set([...owners('membership', names.group), ...adminGroups])],
   };
 }
 
