@@ -65,6 +65,8 @@ describe('after a total outage', () => {
     const ahead = decide(read(stopped(8), stopped(8), unsafe));
     expect(told(ahead)).toEqual([`ctl3 ${FRESH}`, `ctl1 ${ASIDE}`, `ctl2 ${ASIDE}`]);
     expect(ahead).toMatchObject({ warnings: [expect.stringContaining('--without ctl3')] });
+    const blocked = [stopped(8, A, { mounted: true }), stopped(8, A, { dataKiB: 100, freeKiB: 100 })];
+    expect(told(decide(read(...blocked, unsafe)))).toEqual([`ctl3 ${FRESH}`]);
   });
 
   it('refuses two clusters and names both, until one is given up', () => {

@@ -12,7 +12,7 @@
 import type { HostView, RecoveryOptions, RecoveryStep, RecoveryVerdict } from '../../model/recovery.ts';
 import { copyOf, isUp, NO_CLUSTER } from './evidence.ts';
 import type { GaleraEvidence, Position } from './evidence.ts';
-import { joinPrimary } from './recovery-join.ts';
+import { joinPrimary, whyNotBeside } from './recovery-join.ts';
 import { bootstrapStep, joinStep, setAsideStep, stopStep } from './recovery-steps.ts';
 import { SETTLE_SECONDS, SILENT_SECONDS } from './settings.ts';
 
@@ -196,11 +196,12 @@ function startFrom(best: Copy, views: readonly View[], { without }: RecoveryOpti
   const others = views.filter((view): view is Read => view.read && view.host !== best.host);
   const unsafe = !best.intact && others.some(({ view }) => view.grastate?.uuid === best.uuid);
   const fresh = givenUp.length > 0 || unsafe;
-  const follow = others.map(({ host, view }): RecoveryStep => {
+  const follow = others.flatMap(({ host, view }): readonly RecoveryStep[] => {
     const copy = copyOf(view);
-    return fresh && typeof copy === 'object'
-      ? setAsideStep(host, `position ${copy.seqno} of the cluster before`)
-      : joinStep(host);
+    if (!fresh || typeof copy !== 'object') return [joinStep(host)];
+    // joinPrimary reports the obstacle after the bootstrap.
+    if (whyNotBeside(view, { dataKiB: view.dataKiB }) !== undefined) return [];
+    return [setAsideStep(host, `position ${copy.seqno} of the cluster before`)];
   });
   const off = views.filter((view) => !view.read).map(({ host }) => `${host} is off; it joins when it is back`);
   return {

@@ -155,7 +155,10 @@ function oldestSent({ primary, cachedFrom }: Component): number {
 }
 
 /** Why the old data cannot stay beside a full copy. */
-function whyNotBeside({ freeKiB, mounted }: GaleraEvidence, { dataKiB }: Component): string | undefined {
+export function whyNotBeside(
+  { freeKiB, mounted }: GaleraEvidence,
+  { dataKiB }: Pick<Component, 'dataKiB'>,
+): string | undefined {
   if (mounted === true) return 'its data directory is a file system of its own: move what is in it away by hand';
   const neededKiB = dataKiB * SPACE_FACTOR;
   if (freeKiB >= neededKiB) return undefined;

@@ -20,7 +20,7 @@ main() {
     starting) handle_starting ;;
     gated) handle_gated ;;
     stopped) handle_stopped ;;
-    failed) systemctl start --no-block mariadb.service ;;
+    failed) start_server ;;
   esac
 }
 
@@ -81,7 +81,7 @@ handle_stopped() {
 }
 
 handle_gated() {
-  if "${0%/*}/galera-gate" >/dev/null; then systemctl start --no-block mariadb.service; return; fi
+  if "${0%/*}/galera-gate" >/dev/null; then start_server; return; fi
   if in_use; then publish held; return; fi
   own=$(recovered_state)
   case $own in *' '* | empty) publish "$own" ;; *) rm -f "$STATE" ;; esac
@@ -104,7 +104,7 @@ recovered_state() {
     return
   fi
   case ${position%:*}/$(grastate uuid) in
-    "$NO_CLUSTER/" | "$NO_CLUSTER/$NO_CLUSTER") echo empty ;;
+    "$NO_CLUSTER/$NO_CLUSTER") echo empty ;;
     # An interrupted SST. A directory without grastate.dat may only be unmounted, and does not count as empty.
     "/$NO_CLUSTER") if [ -d "$DATA/.sst" ] || [ ! -f "$DATA/ibdata1" ]; then echo empty; else saved_state; fi ;;
     *) saved_state ;;
@@ -154,6 +154,11 @@ lasted() {
   [ ! -f "$SINCE" ] || read -r timed began <"$SINCE"
   if [ "$timed" != "$2/$1" ]; then echo "$2/$1 $now" >"$SINCE"; return 1; fi
   [ $((now - began)) -ge "$1" ]
+}
+
+# A member that rejoined during a restore would overwrite the restored data with an SST.
+start_server() {
+  [ -e "$HANDS_OFF" ] || systemctl start --no-block mariadb.service
 }
 
 # A restart ends at the gate, where a stop would look like the operator's. It never replaces a pending stop.

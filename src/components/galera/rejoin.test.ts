@@ -69,6 +69,10 @@ describe('no member bootstraps', LONG, () => {
     ['has an unreadable position', { ...member('gated', 1), innodb: '' }],
     ['crashed in a schema change and is unreadable', { ...member('gated', 1, NONE), innodb: '' }],
     ['has no data directory mounted', { unit: 'inactive dead exec-condition', status: 'down' }],
+    [
+      "has only the package's initial data under its mount point",
+      { unit: 'inactive dead exec-condition', status: 'down', ibdata1: '', innodb: `${NONE}:-1` },
+    ],
     ['is being restored', { ...member('gated', 1), 'galera-hands-off': '' }],
     ['is bootstrapping', { ...member('starting', 1), 'galera-new-cluster': '' }],
   ])('while one %s', async (_, third) => {
@@ -106,6 +110,12 @@ describe('running members', LONG, () => {
     const cluster = await FakeCluster.of(member('primary', 9), member('nonPrimary', 1), member('starting', 1));
     expect(await cluster.rounds(2, { seconds: 30 })).toEqual([]);
     expect(await cluster.rounds(1)).toEqual(['restart ctl2']);
+  });
+
+  it('are not joined by members that a restore has stopped', async () => {
+    const held = (state: State): Member => ({ ...member(state, 1), 'galera-hands-off': '' });
+    const cluster = await FakeCluster.of(member('primary', 9), held('gated'), held('failed'));
+    expect([await cluster.rounds(2), cluster.primaries()]).toEqual([[], ['ctl1']]);
   });
 
   it('are joined only by members of the same cluster', async () => {
