@@ -3,6 +3,7 @@
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/small-cloud.test.ts -t 'verify|tenant'
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { consoleRun } from '../../src/lab/console.ts';
 import { checkCloudContract } from '../support/cloud-contract.ts';
 import { applyAgain, growCourse, removeProject, verify } from './support/cloud-steps.ts';
 import { MINUTES } from './support/lab-tools.ts';
@@ -28,6 +29,12 @@ describe('a small cloud in use', { timeout: 40 * MINUTES }, () => {
   it('a course grows and keeps its students', async () => growCourse(cloud));
   it('a project is removed with its instance and network', async () => removeProject(cloud, 'p1'));
   it('a second apply changes nothing', async () => applyAgain(cloud));
+
+  it("a failed TLS connection does not break a Python service's other connections", async () => {
+    const program = await readFile(new URL('support/tls-after-failure.py', import.meta.url), 'utf8');
+    const result = await consoleRun(await cloud.lab(), 'srv2', { text: `python3 <<'END'\n${program}END`, timeout: 60 });
+    expect(result).toMatchObject({ code: 0, stdout: 'SSLWantReadError\n' });
+  });
 
   it('the services keep the contract that the fake cloud is tested against', async () => {
     const { client, login } = await apiOf(await cloud.lab());

@@ -9,6 +9,7 @@ import { clockResources } from './clock.ts';
 import { hostsFile } from './hosts-file.ts';
 import { journal, kernelSettings, limits } from './kernel.ts';
 import { oomProtection } from './oom.ts';
+import { sslErrorQueueFix } from './ssl-error-queue.ts';
 
 export default component({
   id: 'base',
@@ -33,6 +34,7 @@ function baseResources(ctx: HostContext): readonly Resource[] {
     ...kernelSettings(ctx),
     limits(ctx),
     ...oomProtection(ctx),
+    ...sslErrorQueueFix(),
     ...journal(ctx),
     ...clockResources(ctx),
   ];
