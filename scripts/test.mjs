@@ -41,6 +41,7 @@ const PARTS = [
   { ...real('real', QUICK), minutes: 30 },
   { name: 'rehearsal', command: [HASTACK, 'rehearse', 'examples/three-controllers.yaml'], minutes: 25 },
   { ...real('cloud', ['small-cloud']), minutes: 90 },
+  { name: 'evacuations', command: ['npm', 'run', '--silent', 'instance-ha'], minutes: 90, full: true },
   { ...real('installed', ['install']), env: { HASTACK_REHEARSE: '1' }, minutes: 45, full: true },
   { ...real('three-servers', ['three-servers']), minutes: 240, full: true },
   ...TWINS.map(([name, { tests }]) => ({

@@ -3,6 +3,7 @@
 import type { FactTypes, HostFacts } from '../facts/host-facts.ts';
 import type { BridgePort } from '../facts/way-in.ts';
 import type { CephAnswer } from '../model/ceph.ts';
+import type { IdentityVerdict } from '../model/bmc-identity.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import type { Severity } from '../model/finding.ts';
 import type { MemoryBudget } from '../model/host-memory.ts';
@@ -84,6 +85,7 @@ export interface CheckInput {
   /** Of the hosts whose services come to it. */
   readonly existingCeph?: ReadonlyMap<string, CephReach>;
   readonly fencePaths?: readonly FencePath[];
+  readonly bmcIdentities?: ReadonlyMap<string, IdentityVerdict>;
 }
 
 export interface HostHit {

@@ -26,7 +26,7 @@ it('has both on the mirror, and instances run again with their disks', () => {
   const file = filesOf(PRESET, 'srv2');
   expect(file(MOUNT)).toContain('What=10.10.10.9:/instances');
   expect(file('/etc/cinder/nfs_shares')).toContain('10.10.10.9:/volumes');
-  expect(file('/etc/hastack/instance-ha.json')).toContain('"sharedDisks": true');
+  expect(file('/etc/hastack/instance-ha-agent.json')).toContain('"srv2": "nfs"');
 });
 
 it('gives the mirror to the two and to further compute hosts, not to the quorum device', () => {
@@ -50,7 +50,7 @@ it('leaves volumes where the spec puts them', () => {
 it('has no volumes without a share, and an instance waits for its server', () => {
   const file = filesOf(PRESET.replace('    share: 10.10.10.9\n', ''), 'srv1');
   expect([file(MOUNT), file('/etc/cinder/cinder.conf')]).toEqual([undefined, undefined]);
-  expect(file('/etc/hastack/instance-ha.json')).toContain('"sharedDisks": false');
+  expect(file('/etc/hastack/instance-ha-agent.json')).toContain('"disk_stores": {}');
 });
 
 it('refuses the address of a host for the share', () => {

@@ -1,7 +1,7 @@
 // `hastack apply`: makes the cluster as the spec says. The phases in order:
 //   connect → plan (without changes: done) → lock → plan again → apply → unlock → wait until healthy
 //   → what was out of use is given back → credentials → encrypted copy of the state on the control hosts
-//   → what the cloud holds for its users
+//   → what the cloud holds for its users → fencing works
 // Resumable after a kill at any moment: nothing is remembered but what the hosts themselves say.
 import type { ApplyOutcome } from '../engine/apply.ts';
 import { checkReachable } from '../engine/connect.ts';
@@ -14,6 +14,7 @@ import { awaitHealthy } from '../phases/await-healthy.ts';
 import { applyCloud, cloudWorkOf } from '../phases/cloud-objects.ts';
 import type { MayRemove } from '../phases/cloud-objects.ts';
 import { writeCredentials } from '../phases/credentials.ts';
+import { requireFencing } from '../phases/fencing.ts';
 import { giveBack, putBack } from '../phases/give-back.ts';
 import { settleRings } from '../phases/key-rings.ts';
 import { withRun } from '../phases/run.ts';
@@ -45,7 +46,9 @@ export async function applyFlow(input: RunInput, options: ApplyFlowOptions = {})
     try {
       const converged = await converge(run, connections, options);
       if (converged.error !== undefined || input.limit !== undefined) return finish(run, converged);
-      return finish(run, { ...converged, ...(await fill(run, options)) });
+      const filled = await fill(run, options);
+      const error = filled.error ?? (await expected(() => requireFencing(run, connections.sessions)));
+      return finish(run, { ...converged, ...filled, ...(error === undefined ? {} : { error }) });
     } finally {
       await connections.close();
     }

@@ -7,9 +7,12 @@ import { CHECKS } from '../checks/registry.gen.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
 import { onHosts } from '../engine/parallel.ts';
 import type { HostFacts } from '../facts/host-facts.ts';
+import type { HostIdentity } from '../model/bmc-identity.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding, FindingReport, Undecided } from '../model/finding.ts';
+import { bmcClients } from '../phases/bmc-clients.ts';
 import { bmcFacts } from '../phases/bmc-facts.ts';
+import { bmcIdentities, hostIdentity } from '../phases/bmc-identity.ts';
 import type { Deployed } from '../phases/context.ts';
 import { clusterComponents } from '../phases/desired.ts';
 import { cephDisksOn } from '../phases/ceph-disks.ts';
@@ -41,9 +44,18 @@ export async function checkHostsFlow(input: RunInput, locate: Locate): Promise<H
   const cephDisks = new Map([...done].flatMap(([name, { disks }]) => (disks === undefined ? [] : [[name, disks]])));
   const existingCeph = new Map([...done].flatMap(([name, { ceph }]) => (ceph === undefined ? [] : [[name, ceph]])));
   const fencePaths = [...done.values()].flatMap(({ fences }) => fences);
+  // A BMC that refused the log-in is not asked again: it may lock the account.
+  const clients = [...(await bmcClients(input, stateLayout(input.stateRoot)))].filter(
+    ([name]) => bmcs.get(name)?.state === 'answers',
+  );
+  const systems = new Map([...done].map(([name, { system }]) => [name, system] as const));
+  const identities = await bmcIdentities(input, new Map(clients), systems);
   const needs = hostNeeds(cluster, deployed);
   return {
-    ...judge({ cluster, facts, unreachable, needs, bmcs, cephDisks, existingCeph, fencePaths }, locate),
+    ...judge(
+      { cluster, facts, unreachable, needs, bmcs, cephDisks, existingCeph, fencePaths, bmcIdentities: identities },
+      locate,
+    ),
     reached: [...facts.keys()],
   };
 }
@@ -68,6 +80,7 @@ interface HostReadings {
   readonly facts: HostFacts;
   readonly disks: CephDisks | undefined;
   readonly ceph: CephReach | undefined;
+  readonly system: HostIdentity;
   readonly fences: readonly FencePath[];
 }
 
@@ -92,8 +105,9 @@ async function gather(input: RunInput, deployed: readonly Deployed[]) {
           signal,
         ),
       ]);
+      const system = await hostIdentity(session, signal);
       // Afterwards: the agents would keep the host busy while its clock is compared.
-      return { facts, disks, ceph, fences: await fencePathsFrom(session, deployed, signal) };
+      return { facts, disks, ceph, system, fences: await fencePathsFrom(session, deployed, signal) };
     } finally {
       await session.close();
     }

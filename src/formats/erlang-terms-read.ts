@@ -33,7 +33,7 @@ const QUOTED = /"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'/y;
 const FUNCTION = /fun [a-z]\w*:[a-z]\w*\/\d+|[a-z]\w*:[a-z]\w*\([^()\n]{0,200}\)/y;
 const NEXT_STRING = /[ \t\r]*\n\s*"(?:[^"\\]|\\[^])*"/y;
 /** In a binary: bytes, or the encoding of its text. */
-const BYTES = /\d+(?:\s*,\s*\d+)*/y;
+const BYTES = /\d+(?::\d+)?(?:\/[a-z-]+)?(?:\s*,\s*\d+(?::\d+)?(?:\/[a-z-]+)?)*/y;
 const ENCODING = /\/utf8/y;
 const BRACKETS = { '[': [']', 'list'], '{': ['}', 'tuple'], '#{': ['}', 'map'] } as const;
 const LAST_COMMA = ': the last element has no comma behind it, or a bracket above is not closed';

@@ -1,5 +1,5 @@
 // The boards of twins that are off, asked on loopback by the client that real boards have.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Server } from 'node:https';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
@@ -10,9 +10,10 @@ import { sampleCluster } from '../../test/support/sample-cluster.ts';
 import { systemClock } from '../lib/system-clock.ts';
 import { systemRandom } from '../lib/system-random.ts';
 import type { Bmc } from '../model/cluster.ts';
+import { hasBoard } from '../phases/bmc-access.ts';
 import { boardClient } from '../phases/bmc-clients.ts';
 import { bmcAccess, makeBmcSecrets, serveBmcs } from './bmc.ts';
-import { openLab } from './context.ts';
+import { openLab, twinOf } from './context.ts';
 import type { Lab } from './context.ts';
 
 const stateDir = mkdtempSync(join(tmpdir(), 'lab-bmc-'));
@@ -50,6 +51,17 @@ it('serves two twins behind one address, each as the system that the spec names'
     const guessing = boardClient(systemClock, { ...host, bmc: nameless }, access).powerState();
     await expect(guessing).rejects.toThrow(/has several systems: Node1, Node2/);
   }
+});
+
+it("reports a twin's machine ID as its system UUID, and none for a twin without one", async () => {
+  const { paths } = twinOf(lab, lab.cluster.hosts[0]?.name ?? '');
+  mkdirSync(paths.root, { recursive: true });
+  writeFileSync(paths.settings, JSON.stringify({ machineId: '00112233445566778899aabbccddeeff' }));
+  const access = await bmcAccess(lab);
+  const reported = lab.cluster.hosts
+    .filter(hasBoard)
+    .map(async (host) => (await boardClient(systemClock, host, access).identity()).uuids);
+  expect(await Promise.all(reported)).toEqual([['00112233-4455-6677-8899-aabbccddeeff'], []]);
 });
 
 async function freePort(): Promise<number> {

@@ -11,10 +11,12 @@ import type { PemPair } from '../lib/x509.ts';
 import { bmcSystemName } from '../model/cluster.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
-import { type Lab, readJson, writeWhole } from './context.ts';
+import { type Lab, readJson, twinOf, writeWhole } from './context.ts';
 import { logPowerCommand } from './power-log.ts';
 import { type PowerAction, type PowerOrder, isOn, power } from './power.ts';
+import type { TwinSettings } from './prepare.ts';
 import { type RedfishAnswer, type ResetOrder, answerRedfish, unauthorized } from './redfish.ts';
+import { asUuid } from './twin-files.ts';
 
 const BODY_LIMIT = 64 * 1024;
 const SESSIONS = '/redfish/v1/SessionService/Sessions';
@@ -109,7 +111,11 @@ async function serve(serving: Serving, request: IncomingMessage): Promise<Redfis
   const { endpoint, lab } = serving;
   const body = await readBody(request);
   const systems = await Promise.all(
-    endpoint.hosts.map(async (host) => ({ name: systemOf(host), on: await isOn(lab, host.name) })),
+    endpoint.hosts.map(async (host) => ({
+      name: systemOf(host),
+      on: await isOn(lab, host.name),
+      uuid: await uuidOf(lab, host),
+    })),
   );
   const user = userOf(serving, request);
   const answer = answerRedfish({ method: request.method ?? 'GET', path: request.url ?? '/', body, user }, systems);
@@ -126,6 +132,12 @@ async function serve(serving: Serving, request: IncomingMessage): Promise<Redfis
     );
   }
   return answer;
+}
+
+/** Twins have no DMI data. As on a virtual machine, the system UUID is the machine ID. */
+async function uuidOf(lab: Lab, host: Host): Promise<string | undefined> {
+  const settings = await readJson<TwinSettings>(twinOf(lab, host.name).paths.settings);
+  return settings?.machineId === undefined ? undefined : asUuid(settings.machineId);
 }
 
 async function carryOut(lab: Lab, host: string, action: ResetOrder): Promise<void> {

@@ -18,6 +18,8 @@ export interface TwinSettings {
   /** Hash of what the disk was made for: addresses, interfaces, ssh port. */
   readonly wiring: string;
   readonly hostKey: string;
+  /** Absent on twins of 79f3b233 and earlier. */
+  readonly machineId?: string;
   /** Directory of its own kernel; absent: a container. */
   readonly kernel?: string;
 }
@@ -78,12 +80,17 @@ export async function prepareTwin(lab: Lab, hostName: string, parts: TwinParts):
   await rm(twin.paths.root, { recursive: true, force: true });
   for (const directory of [twin.paths.writable, twin.paths.merged, twin.paths.files])
     await mkdir(directory, { recursive: true });
-  const hostKey = await makeFiles(lab, twin, parts);
+  const identity = await makeFiles(lab, twin, parts);
   await makeDisk(twin, parts.diskGiB);
   if (parts.kernel !== undefined) await sparseFile(twin.paths.spare, parts.diskGiB);
   await rm(twin.paths.files, { recursive: true });
   const { image, kernel } = parts;
-  const settings: TwinSettings = { layers: image.layers, wiring, hostKey, ...(kernel === undefined ? {} : { kernel }) };
+  const settings: TwinSettings = {
+    layers: image.layers,
+    wiring,
+    ...identity,
+    ...(kernel === undefined ? {} : { kernel }),
+  };
   await writeWhole(twin.paths.settings, `${JSON.stringify(settings, null, 2)}\n`);
 }
 
@@ -97,7 +104,7 @@ export async function writeKnownHosts(lab: Lab): Promise<void> {
   await writeWhole(lab.paths.knownHosts, knownHosts(lab.cluster, keys), 0o644);
 }
 
-async function makeFiles(lab: Lab, twin: Twin, parts: TwinParts): Promise<string> {
+async function makeFiles(lab: Lab, twin: Twin, parts: TwinParts): Promise<{ hostKey: string; machineId: string }> {
   const { authorizedKey, heldUnits } = parts;
   const keyFile = join(twin.paths.root, 'host-key');
   await generateKey(keyFile, twin.host.name);
@@ -112,7 +119,7 @@ async function makeFiles(lab: Lab, twin: Twin, parts: TwinParts): Promise<string
   for (const file of [...files, ...parts.files]) await writeTwinFile(twin.paths.files, file);
   await chmod(join(twin.paths.files, 'root'), 0o700);
   await chmod(join(twin.paths.files, 'root/.ssh'), 0o700);
-  return hostKey.public;
+  return { hostKey: hostKey.public, machineId };
 }
 
 async function writeTwinFile(root: string, file: TwinFile): Promise<void> {

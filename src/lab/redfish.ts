@@ -13,6 +13,7 @@ export interface RedfishRequest {
 export interface RedfishSystem {
   readonly name: string;
   readonly on: boolean;
+  readonly uuid?: string | undefined;
 }
 
 export type ResetOrder = 'on' | 'off' | 'reset' | 'shutdown' | 'restart';
@@ -145,6 +146,7 @@ function computerSystem(path: string, system: RedfishSystem): unknown {
     Id: system.name,
     Name: system.name,
     HostName: system.name,
+    UUID: system.uuid ?? null,
     SystemType: 'Physical',
     PowerState: system.on ? 'On' : 'Off',
     Status: { State: system.on ? 'Enabled' : 'Disabled', Health: 'OK' },

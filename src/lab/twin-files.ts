@@ -126,6 +126,6 @@ function text(path: string, content: string, mode = 0o644): TwinFile {
   return { path, content, mode };
 }
 
-function asUuid(hex: string): string {
+export function asUuid(hex: string): string {
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }

@@ -68,6 +68,9 @@ export interface Bmc {
   readonly user: string;
   /** Which system of a Redfish board is the host, by its path or the end of it; needed where it lists several. */
   readonly system?: string;
+  /** Seconds that it may take to switch power during fencing. */
+  readonly timeout?: number;
+  readonly verifyIdentity?: boolean;
 }
 
 export interface Host {

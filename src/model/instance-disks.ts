@@ -20,7 +20,7 @@ export function sharedDiskStore(cluster: Cluster, host: string): string | undefi
   return type !== 'lvm' && instancesAreShared(cluster) && hasDefaultInstancesPath(cluster, host) ? 'nfs' : undefined;
 }
 
-function hasDefaultInstancesPath(cluster: Cluster, host: string): boolean {
+export function hasDefaultInstancesPath(cluster: Cluster, host: string): boolean {
   const { state_path: state = STATE_PATH, instances_path: path } = overridesOf(cluster, host, 'DEFAULT');
   if (path === `${STATE_PATH}/instances`) return true;
   return state === STATE_PATH && (path ?? '$state_path/instances') === '$state_path/instances';

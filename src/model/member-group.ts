@@ -46,6 +46,18 @@ export interface MemberStep {
   readonly script: Script;
 }
 
+export interface ReplicaLag {
+  readonly detail: string;
+  /** Work left in a running resync, in any unit. A falling value is progress. */
+  readonly remaining?: number;
+}
+
+export interface ReplicaCheck {
+  readonly read: Script;
+  /** Undefined if this member could serve alone. */
+  lag(host: string, output: string): ReplicaLag | undefined;
+}
+
 export interface MemberGroup {
   readonly id: string;
   readonly hosts: readonly string[];
@@ -73,6 +85,8 @@ export interface MemberGroup {
   /** Before a restart, on other hosts (take the member out of the load balancers), and after it. */
   drain?(host: string): readonly MemberStep[];
   undrain?(host: string): readonly MemberStep[];
+  /** Every other member must pass this before `maintenance` takes a host down. */
+  readonly replica?: ReplicaCheck;
   /** How long a member may take to be healthy after a start, seconds. */
   readonly startTimeout: number;
   /** What users may notice while one member restarts, seconds. */

@@ -5,6 +5,7 @@
 // Every action ends in the state it names, as the board tells it, or throws.
 import { notYet, ready, waitUntil } from '../lib/poll.ts';
 import type { Probed } from '../lib/poll.ts';
+import type { SystemIdentity } from '../model/bmc-identity.ts';
 import type { Clock } from '../model/clock.ts';
 import { HastackError } from '../model/error.ts';
 
@@ -21,6 +22,7 @@ export interface PowerRight {
 export interface Board {
   powerState(signal?: AbortSignal): Promise<PowerState>;
   powerRight(signal?: AbortSignal): Promise<PowerRight>;
+  identity(signal?: AbortSignal): Promise<SystemIdentity>;
   /** As if the cable was pulled. */
   powerOff(deadlineMs: number, signal?: AbortSignal): Promise<void>;
   /** Asks the system of the host to shut down. */
@@ -35,6 +37,7 @@ export interface BoardDriver {
   /** Asked before the first order. */
   powerState(signal?: AbortSignal): Promise<PowerState>;
   powerRight(signal?: AbortSignal): Promise<PowerRight>;
+  identity(signal?: AbortSignal): Promise<SystemIdentity>;
   /** Resolves when the board has accepted. */
   order(order: PowerOrder, signal?: AbortSignal): Promise<void>;
   close(): Promise<void>;
@@ -117,6 +120,10 @@ export function boardWith(driver: BoardDriver, name: BoardName, clock: Clock): B
         ready(await driver.powerState(until)),
       ),
     powerRight: async (signal) => (right ??= await driver.powerRight(signal)),
+    identity: (signal) =>
+      insist(asked, { does: 'report its identity', deadlineMs: READ_MS, signal }, async (until) =>
+        ready(await driver.identity(until)),
+      ),
     powerOff: (deadlineMs, signal) => reach(asked, 'off', { deadlineMs, signal }),
     shutDown: (deadlineMs, signal) => reach(asked, 'shut down', { deadlineMs, signal }),
     powerOn: (deadlineMs, signal) => reach(asked, 'on', { deadlineMs, signal }),

@@ -26,6 +26,8 @@ interface Asked {
 }
 
 const ORDERS: Readonly<Record<PowerOrder, string>> = { on: 'on', off: 'off', 'shut down': 'soft' };
+/** Raw, because `mc guid` guesses the byte order differently in each version. */
+const GET_SYSTEM_GUID = ['raw', '0x06', '0x37'];
 /** Two tries a packet, a second each: who needs more is asked again as a whole. */
 const PATIENCE = ['-N', '1', '-R', '2'];
 /** ipmitool has no limit for all of it. */
@@ -44,6 +46,10 @@ export function ipmiBoard(options: IpmiOptions): Board {
       order: async (order, signal) =>
         void (await ipmitool(options, { level: 'OPERATOR', command: ['chassis', 'power', ORDERS[order]], signal })),
       powerRight: async (signal) => powerRight(options, signal),
+      identity: async (signal) => ({
+        uuids: [await ipmitool(options, { level: 'USER', command: GET_SYSTEM_GUID, signal })],
+        serials: [],
+      }),
       close: () => Promise.resolve(),
     },
     options,

@@ -36,6 +36,15 @@ export function redfishBoard(options: RedfishOptions): Board {
         const state = field(system, 'PowerState');
         return POWER_STATES.find((each) => each === state) ?? 'Unknown';
       },
+      identity: async (signal) => {
+        path ??= await findSystem(options, service, signal);
+        system ??= await service.get(path, signal);
+        const values = (...names: readonly string[]): readonly string[] =>
+          stringsIn(names.map((name) => field(system, name))) ?? [];
+        // iDRAC reports the service tag, which is the host's serial number, as SKU.
+        const isDell = values('Manufacturer').some((name) => name.startsWith('Dell'));
+        return { uuids: values('UUID'), serials: values('SerialNumber', ...(isDell ? ['SKU'] : [])) };
+      },
       order: async (order, signal) => {
         const reset = field(field(system, 'Actions'), '#ComputerSystem.Reset');
         const target = field(reset, 'target');

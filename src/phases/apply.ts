@@ -6,6 +6,7 @@ import type { Connections, EngineContext } from '../engine/context.ts';
 import { planCluster, planReady } from '../engine/plan.ts';
 import type { PlannedCluster } from '../engine/plan.ts';
 import { lockCluster } from './cluster-lock.ts';
+import { requireOwnBmcs } from './fencing.ts';
 import type { Run } from './run.ts';
 import { copyState } from './state-copy.ts';
 import { requireWayIn } from './way-in.ts';
@@ -23,7 +24,10 @@ export async function applyPhase(
 ): Promise<{ readonly planned: PlannedCluster; readonly outcome: ApplyOutcome }> {
   const first = await planCluster(run.engine, run.desired, connections);
   run.engine.emit(planReady(first.plan));
-  if (first.plan.changes.length > 0) await requireWayIn(run, connections.sessions);
+  if (first.plan.changes.length > 0) {
+    await requireWayIn(run, connections.sessions);
+    await requireOwnBmcs(run, connections.sessions);
+  }
   await options.check?.(first);
   if (first.plan.changes.length === 0 && first.plan.refusals.length === 0) {
     return { planned: first, outcome: await applyCluster(run.engine, first, connections) };

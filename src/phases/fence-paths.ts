@@ -11,7 +11,7 @@ import type { Deployed } from './context.ts';
 
 /** Each agent is a Python of its own. */
 const AT_ONCE = 8;
-/** What Pacemaker gives an agent (stonith-timeout). */
+/** What Pacemaker gives the monitor of a fence device by default. */
 const AGENT_SECONDS = 60;
 
 export async function fencePathsFrom(
@@ -23,7 +23,16 @@ export async function fencePathsFrom(
   const hostsOf = (id: string): Deployed['hosts'] => deployed.find(({ component }) => component.id === id)?.hosts ?? [];
   const members = hostsOf('pacemaker');
   if (!members.some(({ name }) => name === from) || !members.every(hasBoard)) return [];
-  const targets = [...members, ...hostsOf('pacemaker-remote')].filter(hasBoard).filter(({ name }) => name !== from);
+  return fencePathsTo(session, [...members, ...hostsOf('pacemaker-remote')], signal);
+}
+
+export async function fencePathsTo(
+  session: Pick<Session, 'host' | 'run'>,
+  hosts: Deployed['hosts'],
+  signal?: AbortSignal,
+): Promise<readonly FencePath[]> {
+  const from = session.host;
+  const targets = hosts.filter(hasBoard).filter(({ name }) => name !== from);
   const jobs = targets.map((host, index) => `${job(host)} &${index % AT_ONCE === AT_ONCE - 1 ? '\nwait' : ''}`);
   const timeout = Math.ceil(targets.length / AT_ONCE) * AGENT_SECONDS + 20;
   const { stdout } = await session.run({ text: [...jobs, 'wait'].join('\n'), timeout }, signal);

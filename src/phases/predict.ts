@@ -1,6 +1,7 @@
 // From a cluster to its failure model: every deployed component says how it fails, from its rendered configuration;
 // services that no component deploys yet have rules of their own (simulate/rules). Pure; needs no secrets, no hosts.
 // Predictions of drills and of `simulate` come from the same rules, so they cannot drift apart.
+import { fencingDelay } from '../components/pacemaker/fencing.ts';
 import { silentServer } from '../components/shared/balancer.ts';
 import { hasMirror } from '../components/shared/mirror.ts';
 import type { Cluster } from '../model/cluster.ts';
@@ -28,7 +29,12 @@ export function plannedRules(planned: Cluster, registry: readonly Component[]): 
     const service = each.component.service ?? each.component.id;
     rules.set(service, [...(rules.get(service) ?? []), ...placedRules(planned, deployed, each)]);
   }
-  return clusterRules({ cluster: planned, deployed: rules, silentServer: silentServer({ cluster: planned }) });
+  return clusterRules({
+    cluster: planned,
+    deployed: rules,
+    silentServer: silentServer({ cluster: planned }),
+    fencingDelay: fencingDelay(planned),
+  });
 }
 
 type Placed = FailureRule & Pick<PlacedRule, 'hosts'>;
@@ -49,7 +55,12 @@ export function rulesOfDeployed(context: ContextInput): ReadonlyMap<string, Plac
 /** Of a database on mirrored disks, and of the disks: their components say nothing, for they fail with the whole. */
 function rulesOfPair(cluster: Cluster): readonly PlacedRule[] {
   if (!hasMirror(cluster)) return [];
-  const all = clusterRules({ cluster, deployed: new Map(), silentServer: silentServer({ cluster }) });
+  const all = clusterRules({
+    cluster,
+    deployed: new Map(),
+    silentServer: silentServer({ cluster }),
+    fencingDelay: fencingDelay(cluster),
+  });
   return [
     ...all.filter(({ id }) => id === 'mariadb' || id === 'mirror-share'),
     // Writes of Galera do not wait for them.

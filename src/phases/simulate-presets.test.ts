@@ -215,7 +215,10 @@ describe('pacemaker-all: no address waits for fencing, instances do', () => {
     // Silent at two looks and off by its board, 7; fenced, 5; started elsewhere, 16; booted, 20.
     'host/cmp1 → instance-survival 45, east-west ok',
     // A remote node is monitored over the internal network only, and is fenced without it.
-    'nic/cmp1/data → instance-survival 63.5',
+    'nic/cmp1/data → instance-survival 73.5',
+    // No majority of the controllers misses a compute host.
+    'nic/ctl1/data → instance-survival ok',
+    'network/data → instance-survival ok',
     'nic/cmp1/management → instance-survival ok',
     'nic/cmp1/data + external/bmc-cmp1 → instance-survival part',
     'host/cmp1 + external/bmc-cmp1 → instance-survival part',
@@ -278,7 +281,8 @@ describe('two-node-drbd: everything active on srv1, the internal VIP on srv2', (
     table(
       'two-node-drbd',
       [
-        'host/srv1 → identity 26.6',
+        // With 30 s of priority-fencing-delay.
+        'host/srv1 → identity 56.6',
         'host/srv1 + external/bmc-srv1 → identity down',
         'nic/srv1/data → identity down',
         'nic/srv2/data → identity 4',

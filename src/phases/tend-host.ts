@@ -3,6 +3,7 @@
 import { lastWords } from '../engine/apply-batch.ts';
 import { reachAgain } from '../engine/connect.ts';
 import type { Connections } from '../engine/context.ts';
+import { memberGroups } from '../engine/desired.ts';
 import { notYet, ready, waitUntil } from '../lib/poll.ts';
 import { HastackError } from '../model/error.ts';
 import type { HostWork } from '../model/operator-act.ts';
@@ -11,6 +12,7 @@ import { emptyHost } from '../operations/maintenance/empty-host.ts';
 import { leaveGroups, othersOut, rejoinGroups } from '../operations/maintenance/groups.ts';
 import type { GroupWork } from '../operations/maintenance/groups.ts';
 import type { CloudDesk } from '../operations/maintenance/moves.ts';
+import { awaitReplicas } from '../operations/maintenance/replicas.ts';
 import { requireNoGuests } from '../operations/maintenance/running-guests.ts';
 import { reboot } from '../remote/reboot.ts';
 import type { Session } from '../remote/transport.ts';
@@ -62,6 +64,8 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
         await noteIt(held, connections, host);
         await leaveGroups(groupWork(held, connections), host);
       });
+      if (work === 'update') await step('updates', async () => update(held, connections, host));
+      await replicasAreCurrent(held, connections, host);
     }
     if (work === 'leave') {
       await checkDrained(held, connections, host);
@@ -70,7 +74,6 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
       await tellManager(held, connections, { host, that: 'hostLeaves' });
       return;
     }
-    if (work === 'update') await step('updates', async () => update(held, connections, host));
     if (work !== 'return')
       await step('reboot', async () => rebootNow(held, locked, { host, session: connections.sessions.get(host) }));
     const now = await reachedAgain(held, open, host);
@@ -141,6 +144,7 @@ async function stepOf(
 async function othersStay(run: Run, connections: Connections, host: string): Promise<void> {
   const others = run.input.cluster.hosts.map(({ name }) => name).filter((name) => name !== host);
   await awaitHealthy({ ...run, input: { ...run.input, limit: others } }, connections.sessions, WELL_BEFORE);
+  await replicasAreCurrent(run, connections, host);
   const [out] = await othersOut(groupWork(run, connections), host);
   if (out === undefined) return;
   throw new HastackError({
@@ -149,6 +153,13 @@ async function othersStay(run: Run, connections: Connections, host: string): Pro
     message: `${out} is in maintenance, and may be switched off at any moment`,
     hint: `return it to service first: hastack maintenance --end ${out}`,
   });
+}
+
+/** Checked again before the host goes down: a resync can start during a long drain or update. */
+async function replicasAreCurrent({ desired, engine }: Run, { sessions }: Connections, host: string): Promise<void> {
+  const { clock, signal, emit } = engine;
+  const report = (what: string, seconds: number): void => emit({ event: 'waiting', what, seconds });
+  await awaitReplicas({ groups: memberGroups(desired), sessions, clock, signal, report }, host);
 }
 
 /** So that whoever finds it away knows why. */

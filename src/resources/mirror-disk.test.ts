@@ -1,8 +1,10 @@
 // Which disk of a server the mirror takes, and that it never takes one with something on it.
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { runShell } from '../../test/support/run-shell.ts';
+import { stubHost } from '../../test/support/stub-host.ts';
 import type { DiskChoice } from '../model/disks.ts';
-import { mirrorDisk, mirrorDiskKind } from './mirror-disk.ts';
+import { MIRROR_DISK, mirrorDisk, mirrorDiskKind, stableMirrorLink } from './mirror-disk.ts';
+import type { RunDesired } from './run.ts';
 
 const FLASH = { rota: false, model: 'Micron_7450', tran: 'nvme', rm: false, ro: false, size: 1_920_383_410_176 };
 
@@ -65,4 +67,30 @@ describe('the disk of a mirror', () => {
       expect(stdout).toMatch(Array.isArray(choice) ? /^named \/nowhere there is no such disk$/m : /^0 lsblk \{/m);
     }
   });
+});
+
+function hostWithSdb() {
+  const host = stubHost({ '/dev/disk/by-id': 'by-id', '/var/lib/hastack/mirror': 'state', '/proc': 'proc' });
+  onTestFinished(() => host.remove());
+  host.stub('drbdadm', ':');
+  const sdb = `${host.root}/sdb`;
+  host.run(`touch ${sdb}; ln -s ../sdb /dev/disk/by-id/wwn-1`);
+  return { host, sdb, link: () => host.run(`basename "$(readlink ${MIRROR_DISK})"`).stdout.toString().trim() };
+}
+
+it('links to the persistent name of a disk that the spec names by its kernel name', () => {
+  const { host, sdb, link } = hostWithSdb();
+  expect(host.run(`set -e\n${planned([sdb], `named ${sdb}`).script}`).code).toBe(0);
+  expect(link()).toBe('wwn-1');
+});
+
+it.each([
+  ['UpToDate', 1, 'wwn-1'],
+  ['Diskless', 0, 'sdb'],
+])('migrates the link of an earlier release only if the disk is attached: %s', (disk, needed, name) => {
+  const { host, sdb, link } = hostWithSdb();
+  const { script, unless = '' } = stableMirrorLink().desired as RunDesired;
+  host.run(`ln -s ${sdb} ${MIRROR_DISK}; echo ' 0: cs:Connected ro:Primary/Secondary ds:${disk}/UpToDate' >/proc/drbd`);
+  const codes = [unless, `set -e\n${script}`, unless].map((text) => host.run(`exec 3>&1\n${text}`).code);
+  expect([...codes, link()]).toEqual([needed, 0, 0, name]);
 });

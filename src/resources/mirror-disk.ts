@@ -10,13 +10,18 @@ import { listDisksScript, parseListed } from './disk-list.ts';
 import { candidateOf, describeDisk, kernelName, whyNotTaken } from './disk-rule.ts';
 import type { DiskFacts } from './disk-rule.ts';
 import { DISK_FUNCTIONS } from './disk-scripts.ts';
-import { known, unknown, whole } from './reading.ts';
+import { known, lineAfter, unknown, whole } from './reading.ts';
+import { runOnce } from './run.ts';
 import { END_MARK } from './script.ts';
 
 const PLACE = '/var/lib/hastack/mirror';
 /** Leads to the disk. */
 export const MIRROR_DISK = `${PLACE}/disk`;
 const MADE = `${PLACE}/made`;
+
+/** After DISK_FUNCTIONS. Replaces a kernel name in `$path`, which can change at boot, with a persistent one if there is any. */
+const STABLE_PATH = `real=$(readlink -f -- "$path"); dev=$path
+[ "$path" != "$real" ] || path=$(stable_name)`;
 
 export interface MirrorDiskDesired {
   readonly choice: DiskChoice;
@@ -59,6 +64,46 @@ export const mirrorDiskKind: ResourceKind<MirrorDiskDesired, MirrorDiskState> = 
     return { text: makeScript(choice.path, desired.resource), timeout: 300 };
   },
 };
+
+/** Migrates a link to a kernel name, as 79f3b233 made it. Only an attached disk proves that the name still means the right one. */
+export function stableMirrorLink(): Resource {
+  const exitIfDone = `${DISK_FUNCTIONS}
+grep -Eqs '^ *0: .* ds:(UpToDate|Consistent|Outdated|Inconsistent)/' /proc/drbd || exit 0
+path=$(readlink -- ${MIRROR_DISK}) || exit 0
+${STABLE_PATH}
+[ "$path" != "$dev" ] || exit 0`;
+  return runOnce({
+    name: 'mirror-disk-name',
+    unless: `${exitIfDone}\necho "$dev can change at boot; the same disk is $path" >&3; exit 1`,
+    script: `${exitIfDone}\nln -sfn -- "$path" ${MIRROR_DISK}\nsync -- ${PLACE}`,
+  });
+}
+
+export interface SizedDisk {
+  readonly path: string;
+  readonly bytes: number;
+}
+
+/** Reads the disk that this host uses or `apply` would take, for `parseChosenDisk`. */
+export function readChosenDisk(choice: DiskChoice): string {
+  return `${readScript(choice)}for path in "$(readlink -- ${MIRROR_DISK})" ${sh`${[MIRROR_DISK, ...(isRule(choice) ? [] : choice)]}`}; do
+  [ ! -b "$path" ] || echo "bytes $path $(blockdev --getsize64 "$path")"
+done
+`;
+}
+
+/** Undefined if there is none, which `apply` refuses with the reason. */
+export function parseChosenDisk(desired: MirrorDiskDesired, output: string): SizedDisk | undefined {
+  const lines = output.split('\n');
+  const reading = parseState(lines);
+  if (!reading.known) return undefined;
+  const { state } = reading;
+  const disk = chosen(desired, state);
+  if ('refused' in disk) return undefined;
+  const listed = state.kind === 'none' ? state.disks.find(({ path }) => path === disk.path) : undefined;
+  const bytes = listed?.facts?.size ?? Number(lineAfter(lines, `bytes ${disk.path} `));
+  return bytes > 0 ? { path: disk.path, bytes } : undefined;
+}
 
 /** Lines: `made`, `begun PATH`, `gone PATH`; else `named PATH <what is on it>`, or those of disk-list.ts. */
 function readScript(choice: DiskChoice): string {
@@ -167,7 +212,7 @@ function diffDisk(desired: MirrorDiskDesired, state: MirrorDiskState): Differenc
 function makeScript(path: string, resource: string): string {
   return `${DISK_FUNCTIONS}
 ${sh`path=${path}; resource=${resource}`}
-real=$(readlink -f -- "$path")
+${STABLE_PATH}
 if [ ! -L ${MIRROR_DISK} ]; then
   used=$(why_used "$path")
   [ -z "$used" ] || { echo "$path is left alone: it is not empty ($used)" >&2; exit 1; }

@@ -22,7 +22,7 @@ export interface ClusterState {
 
 /** Statuses of the vm_states that Nova evacuates, and tasks that die with the host without blocking that. */
 const EVACUABLE_STATUS = /^(?:ACTIVE|SHUTOFF|ERROR|REBOOT|HARD_REBOOT)$/;
-const ABANDONED_TASK = /^(?:reboot|powering-|image_)/;
+const ABANDONED_TASK = /^(?:reboot|powering-off|image_)/;
 
 export async function predictEvacuation(
   { cluster, status, now }: ClusterState,

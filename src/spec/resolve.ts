@@ -174,5 +174,7 @@ function resolveBmc(at: readonly string[], bmc: HostSpec['bmc'], defaults: Defau
     }),
     user: defaults.take([...at, 'bmc', 'user'], bmc.user, { value: 'admin', why: 'a common name for it' }),
     ...given('system', bmc.system),
+    ...given('timeout', bmc.timeout),
+    ...given('verifyIdentity', bmc.verifyIdentity),
   };
 }

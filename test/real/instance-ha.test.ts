@@ -19,7 +19,7 @@ const AGENT = '/usr/sbin/fence_redfish';
 const LIAR = `#!/bin/sh
 [ $# = 0 ] || exec ${AGENT}.real "$@"
 told=$(cat)
-case $told in *action=off*) exit 0 ;; esac
+case $told in *action=off*) exit 0 ;; *action=status*) echo 'Status: OFF'; exit 2 ;; esac
 printf '%s\\n' "$told" | sed 's/^action=on$/action=reboot/' | ${AGENT}.real
 `;
 

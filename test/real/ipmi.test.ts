@@ -39,6 +39,11 @@ describe('a board that speaks IPMI', () => {
     expect(simulated.isOn()).toBe(true);
   });
 
+  it('reports its system GUID', async () => {
+    const { uuids } = await board().identity();
+    expect(uuids.join('').replaceAll(/\s/g, '')).toBe('a123456789abcdefa123456789abcdef');
+  });
+
   it('shuts a host down', async () => {
     await board().shutDown(30_000);
     expect(await board().powerState()).toBe('Off');

@@ -146,6 +146,13 @@ export const ALERT_CASES: readonly AlertCase[] = [
     alert: 'HostUnclean',
     but: { 'ha_cluster_pacemaker_nodes{host="ctl1",node="cmp1",status="unclean"}': '1x20 0x220' },
   },
+  {
+    alert: 'HostUnclean',
+    but: {
+      'ha_cluster_pacemaker_node_attributes{host="ctl1",node="ctl1",name="hastack-unclean-cmp1",value="cmp1"}':
+        '1x20 stale',
+    },
+  },
   { alert: 'MirrorBehind', but: all(/up_to_date.*remote/, '0x20 1x220') },
   { alert: 'MirrorBehind', but: all(/up_to_date{host="ctl1",node="local"/, '0x20 1x220') },
   { alert: 'StorageRefuses', but: all(/ceph_health_status/, '2x20 0x220') },

@@ -63,6 +63,7 @@ describe('real releases of RabbitMQ', () => {
     ["[{rabbit, [{default_user, <<'a'>>}]}].", 'warning FM01'],
     ['[{rabbit, [{consumer_timeout, 30 * 60000}]}].', 'warning FM01'],
     ['[{rabbit, [{default_user, <<"a"/utf8>>}, {default_pass, <<1, 2>>}]}].', ''],
+    ['[{kernel, [{inet_dist_listen_options, [{raw, 6, 18, <<4000:32/native>>}]}]}].', ''],
     ['[{rabbit, [{motd_file, "/etc"\n  "/motd"}]}].', ''],
   ])('advanced.config with %j', (text, expected) => {
     expect(judged('advanced.config', text)).toBe(expected);

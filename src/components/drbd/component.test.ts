@@ -1,38 +1,21 @@
 // What makes a pair of servers with mirrored disks, reviewed as files: what Pacemaker is told, DRBD's resource, the database.
 import { describe, expect, it } from 'vitest';
-import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import { runShell } from '../../../test/support/run-shell.ts';
 import { memberGroups } from '../../engine/desired.ts';
 import { writeXml } from '../../formats/xml-write.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
-import type { FileDesired } from '../../resources/file.ts';
 import { MIRROR_DISK } from '../../resources/mirror-disk.ts';
 import type { PacemakerDesired } from '../../resources/pacemaker.ts';
-import { checkSpec } from '../../spec/check.ts';
-import { initText } from '../../spec/init.ts';
-import { COMPONENTS } from '../registry.gen.ts';
-import { CIBADMIN, FENCE_PATH } from './fence-peer.ts';
+import { fenceConstraint } from './fence-constraint.ts';
 import { MIRROR_HEALTH } from './health.ts';
+import { mirrorReplacement } from './replacement.ts';
+import { desiredPair } from './testing/pair.ts';
 
 const GOLDEN = '../__golden__/two-node-drbd';
-const { cluster } = checkSpec(initText('two-node-drbd', {}), 'two-node-drbd.yaml');
-if (cluster === undefined) throw new Error('the preset is no spec');
-const deployed = clusterComponents(cluster, COMPONENTS);
-const boards = new Map(cluster.hosts.map(({ name }) => [name, `board-of-${name}`]));
-const state = desiredState(cluster, deployed, { ...fakeIdentity(cluster, deployed), boards });
-const steps = state.components.flatMap((component) => component.steps);
+const { state, steps, fileOf, ctx } = desiredPair();
 const told = steps
   .flatMap((step) => (step.on === 'one' ? step.resources : []))
   .filter(({ kind }) => kind === 'pacemaker')
   .map(({ desired }) => desired as PacemakerDesired);
-
-function fileOf(host: string, path: string): string {
-  const found = steps
-    .flatMap((step) => (step.on === 'each' ? (step.resources.get(host) ?? []) : []))
-    .map(({ kind, desired }) => (kind === 'file' ? (desired as FileDesired) : undefined))
-    .find((file) => file?.path === path);
-  return found?.type === 'file' ? found.content : '';
-}
 
 describe('a pair of servers', () => {
   it('has Pacemaker promote the mirror, mount it, and start what is on it', async () => {
@@ -81,7 +64,7 @@ describe('what DRBD says of the mirror', () => {
     ['mirrored', 0, said('Connected ro:Primary/Secondary ds:UpToDate/UpToDate'), 'connected, both up to date'],
     ['behind', 75, said('SyncTarget ro:Secondary/Primary ds:Inconsistent/UpToDate', 5000), 'behind by 5 MiB'],
     ['alone', 1, said('WFConnection ro:Primary/Unknown ds:UpToDate/Outdated', 2048), 'is behind by 2 MiB'],
-    ['split', 1, said('StandAlone ro:Primary/Unknown ds:UpToDate/DUnknown', 9), 'connect --discard-my-data mirror'],
+    ['suspended', 1, ' 0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown C s-----', 'writes are suspended'],
     ['a lost disk', 1, said('Connected ro:Primary/Secondary ds:Diskless/UpToDate'), 'the disk of this server failed'],
     ['found to differ', 1, said('Connected ro:Primary/Secondary ds:UpToDate/UpToDate', 8), '1 MiB differ'],
     ['stopped', 1, '', 'DRBD does not run'],
@@ -93,33 +76,58 @@ describe('what DRBD says of the mirror', () => {
   });
 });
 
-describe('a server whose DRBD has lost the other one', () => {
-  const OFF = 'crm_attribute --node srv1 --name terminate --lifetime reboot --update true';
-  const HERE = 'forbids the other one';
-  it.each<readonly [string, string, { readonly linked: boolean; readonly other: number }, readonly string[]]>([
-    ['has its link: it goes on', 'Primary', { linked: true, other: 1 }, [HERE]],
-    ['alone lost its link: the other one goes on', 'Primary', { linked: false, other: 1 }, [OFF, HERE]],
-    ['lost its link as the other one did: it goes on', 'Primary', { linked: false, other: 0 }, [HERE]],
-    ['is being promoted', 'Secondary', { linked: false, other: 1 }, [HERE]],
-  ])('%s', (_name, role, { linked, other }, expected) => {
-    const script = fileOf('srv1', `${FENCE_PATH}/fence-peer`)
-      .replaceAll('/proc/drbd', '"$status"')
-      .replace(/^exec .*crm-fence-peer\.sh.*$/m, `echo '${HERE}'`);
-    const stand = `status=$(mktemp); trap 'rm -f "$status"' EXIT
-echo ' 0: cs:WFConnection ro:${role}/Unknown ds:UpToDate/DUnknown C r-----' >"$status"
-ping() { ${linked}; }
-sleep() { :; }
-logger() { :; }
-attrd_updater() { echo 'name="mirror-link" host="srv2" value="${other}"'; }
-crm_attribute() { case "$*" in *--delete) ;; *) echo "crm_attribute $*" ;; esac; }
-`;
-    const result = runShell(stand + script);
-    expect([result.stderr, result.stdout.trim().split('\n')]).toEqual(['', expected]);
-  });
+it('is unhealthy while a leftover fence constraint prevents failover', () => {
+  const { code, stdout } = runShell(`timeout() { echo '${fenceConstraint('srv1')}'; }
+cat() { echo ' 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----'; }
+${MIRROR_HEALTH}`);
+  expect([code, stdout]).toEqual([1, expect.stringContaining('prevents failover')]);
 });
 
-it('gives DRBD the state of members in words that its script knows', () => {
-  const cib = '<node_state id="1" uname="srv2" in_ccm="0" crmd="1766570000" join="down" expected="down"/>';
-  const script = CIBADMIN.replace('/usr/sbin/cibadmin "$@"', `echo '${cib}'`);
-  expect(runShell(`bash <<'END'\n${script}END`).stdout).toContain('in_ccm="false" crmd="online"');
+const SPLIT = 'block drbd0: Split-Brain detected but unresolved, dropping connection!';
+it.each([
+  [SPLIT, 'split brain'],
+  ["drbd mirror/0 drbd0: The peer's disk size is too small! (8 < 16 sectors)", 'too small'],
+  ['block drbd0: Unrelated data, aborting!', 'different DRBD volumes'],
+  ['drbd mirror: Authentication of peer failed', 'secrets differ'],
+  [`${SPLIT}\ndrbd mirror: conn( StandAlone -> Unconnected )`, 'discards nothing'],
+  ['', 'discards nothing'],
+])('names the cause of StandAlone after %j', (log, cause) => {
+  const { code, stdout } = runShell(`dmesg() { echo "${log}"; }
+cat() { echo ' 0: cs:StandAlone ro:Primary/Unknown ds:UpToDate/Outdated   r-----'; }
+${MIRROR_HEALTH}`);
+  expect([code, stdout, stdout.includes('--discard-my-data')]).toEqual([
+    1,
+    expect.stringContaining(cause),
+    log === SPLIT,
+  ]);
+});
+
+it('keeps resync rates within the limits of drbdadm and of a hard disk', () => {
+  const fast = desiredPair((spec) => spec.replaceAll(/speed: \d+G/g, 'speed: 100G'));
+  expect(fast.fileOf('srv1', '/etc/drbd.d/mirror.res')).toMatch(/c-max-rate 4096M;\s+c-min-rate 10M;/);
+});
+
+it("keeps Keystone's last cache in use on a busy survivor", () => {
+  expect(fileOf('srv1', '/etc/keystone/keystone.conf')).toContain('memcache_dead_retry = 3\n');
+  expect(fileOf('srv1', '/etc/systemd/system/memcached.service.d/hastack-priority.conf')).toContain('Nice=-10');
+});
+
+// A disk of 8 GiB holds a DRBD volume of 16776632 sectors.
+it.each([
+  [8 * 1024 ** 3, 'steps'],
+  [8 * 1024 ** 3 - 4096, 'refuse'],
+])('checks a replacement disk of %i bytes', (size, kind) => {
+  const replacement = mirrorReplacement(ctx, 'srv2');
+  const blockdevices = [{ path: '/dev/sdb', size, rota: false, tran: 'sata', rm: false, ro: false }];
+  const listed = `0 lsblk ${JSON.stringify({ blockdevices })}\n0 disk /dev/sdb /dev/disk/by-id/b no \n`;
+  const srv1 = 'sectors 16776632\ndrbd cs:WFConnection ro:Primary/Unknown ds:UpToDate/Outdated C r-----\n';
+  for (const srv2 of [listed, `made\nbytes ${MIRROR_DISK} ${size}\n`]) {
+    const views = Object.entries({ srv1, srv2 }).map(([host, output]) => ({
+      host,
+      read: true as const,
+      view: replacement.parse(host, output),
+    }));
+    expect(replacement.decide(views, { without: [], waited: 0 }).kind).toBe(kind);
+  }
+  expect(runShell(replacement.read('srv2').text, ['sh', '-n']).code).toBe(0);
 });

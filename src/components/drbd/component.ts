@@ -11,7 +11,7 @@ import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
-import { MIRROR_DISK, mirrorDisk } from '../../resources/mirror-disk.ts';
+import { MIRROR_DISK, mirrorDisk, stableMirrorLink } from '../../resources/mirror-disk.ts';
 import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { unit } from '../../resources/unit.ts';
 import { hasMirror, mirroredGroup } from '../shared/mirror.ts';
@@ -19,11 +19,12 @@ import { mirrorMarkup } from '../shared/mirror-cib.ts';
 import { MIRROR, MIRROR_DIRECTORY, MIRROR_FILES } from '../shared/mirror-place.ts';
 import { MIRROR_PORT, MIRROR_SECRET, mirrorResource } from './config.ts';
 import { admitted, configured, created, inKernel } from './create.ts';
-import { CIBADMIN, FENCE_PATH, fencePeer } from './fence-peer.ts';
+import { fenceHandler } from './fence-peer.ts';
 import { MIRROR_HEALTH } from './health.ts';
 import { mirrorRecovery } from './recovery.ts';
 import { mirrorReplacement } from './replacement.ts';
 import { grownDisk, grownFiles, roomOfUsers } from './room.ts';
+import { MIRROR_REPLICA } from './takeover.ts';
 
 const RESOURCE_FILE = `/etc/drbd.d/${MIRROR}.res`;
 const VERIFY = 'hastack-mirror-verify';
@@ -36,7 +37,7 @@ export default component({
   roles: ['control'],
   after: ['firewall', 'pacemaker'],
   when: hasMirror,
-  packages: ['drbd-utils', 'e2fsprogs', 'iputils-ping', 'kmod', 'quota'],
+  packages: ['drbd-utils', 'e2fsprogs', 'iputils-ping', 'kmod', 'python3', 'quota'],
   units: ['drbd.service'],
   ownKernel: true,
   holdsData: true,
@@ -60,12 +61,12 @@ export default component({
 function hostResources(ctx: HostContext): readonly Resource[] {
   const configuration = mirrorResource(ctx);
   return [
-    file({ path: `${FENCE_PATH}/cibadmin`, content: CIBADMIN, mode: '0755' }),
-    file({ path: `${FENCE_PATH}/fence-peer`, content: fencePeer(ctx), mode: '0755' }),
+    ...fenceHandler(ctx),
     file({ path: RESOURCE_FILE, content: configuration, mode: '0600', secret: true }),
     inKernel(),
     mirrorDisk({ choice: disksFor(ctx.host, ctx.options('drbd')), resource: MIRROR }),
     configured(configuration),
+    stableMirrorLink(),
     admitted(ctx.host.name),
     ...verification(ctx),
     // Pacemaker starts DRBD.
@@ -114,6 +115,7 @@ function mounted(ctx: ClusterContext): MemberGroup {
   });
   return {
     ...group,
+    replica: MIRROR_REPLICA,
     madeFor: {
       read: { text: `[ ! -L ${MIRROR_DISK} ] || sed -n 's/^  on \\(.*\\) {$/\\1/p' ${RESOURCE_FILE}` },
       objection: (pair) => ({

@@ -8,10 +8,15 @@ import type { Cluster } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { MIRROR_DISK } from '../../resources/mirror-disk.ts';
 import { MIRROR, MIRROR_DEVICE } from '../shared/mirror-place.ts';
-import { FENCE_PATH } from './fence-peer.ts';
+import { FENCE_PATH, UNFENCE_COMMAND } from './fence-peer.ts';
 
 export const MIRROR_PORT = 7788;
 export const MIRROR_SECRET = 'drbd/mirror';
+
+/** MiB/s. drbdadm rejects a higher c-max-rate (drbd_limits.h). */
+const MAX_RATE = 4096;
+/** MiB/s. Below c-min-rate a resync or verify never yields to other I/O, so it must be a small part of a hard disk's throughput. */
+const GUARANTEED_RATE = 10;
 
 type Section = Readonly<Record<string, string | number>>;
 
@@ -44,7 +49,7 @@ export function mirrorResource(ctx: HostContext): string {
     },
     handlers: {
       'fence-peer': `${FENCE_PATH}/fence-peer`,
-      'unfence-peer': '/usr/lib/drbd/crm-unfence-peer.sh',
+      'unfence-peer': UNFENCE_COMMAND,
     },
   };
   const overrides = { ...ctx.overrides('global_common.conf'), ...ctx.overrides('drbd.conf') };
@@ -59,11 +64,12 @@ export function mirrorResource(ctx: HostContext): string {
   return `${managedHeader('#')}resource ${MIRROR} {\n${volume}${written.join('')}${hosts.join('')}}\n`;
 }
 
-/** Megabytes per second of a copy: most of an idle link, and a tenth of it while there is other work. */
+/** Megabytes per second of a copy: most of an idle link, and at most a tenth of it while there is other work. */
 function copyRates({ networks, uses }: Pick<Cluster, 'networks' | 'uses'>): Section {
   const speed = networks.find(({ name }) => name === uses.replication)?.speed ?? 1000;
-  const share = (part: number): string => `${Math.max(1, Math.round((speed / 8) * part))}M`;
-  return { 'c-max-rate': share(0.7), 'c-min-rate': share(0.1) };
+  const share = (part: number, limit: number): string =>
+    `${Math.min(limit, Math.max(1, Math.round((speed / 8) * part)))}M`;
+  return { 'c-max-rate': share(0.7, MAX_RATE), 'c-min-rate': share(0.1, GUARANTEED_RATE) };
 }
 
 function changes(section: Readonly<Record<string, unknown>> | undefined): Section {

@@ -4,10 +4,15 @@ import { xmlElements, parseXml, xmlAttribute } from '../../formats/xml-read.ts';
 import type { XmlElement } from '../../formats/xml-read.ts';
 import type { Script } from '../../model/resource.ts';
 import { MIRROR_CLONE, MIRROR_DIRECTORY } from '../shared/mirror-place.ts';
+import { PRINT_NEWEST } from './fence-constraint.ts';
 
 export interface MirrorEvidence {
   /** Absent: DRBD does not run. */
   readonly drbd?: { readonly connection: string; readonly disk: string; readonly peerDisk: string };
+  /** I/O waits for the fence handler. */
+  readonly suspended?: true;
+  /** The only server that the fence constraint allows to be promoted. The other is stale, even if it reports UpToDate. */
+  readonly newest?: string;
   /** Directories that a restore has taken away and not put back yet. */
   readonly halfRestored: readonly string[];
   /** Hosts that Pacemaker keeps the mirror off. */
@@ -38,13 +43,24 @@ export function keptOffId(host: string): string {
   return `cli-ban-${MIRROR_CLONE}-on-${host}`;
 }
 
+/** Matches /proc/drbd while I/O is suspended. The protocol letter before the flags is blank in StandAlone. */
+export const SUSPENDED = ' ds:[^ ]* . s';
+
+/** Fails if the constraints cannot be read. */
+export const READ_DRBD: Script = {
+  timeout: 30,
+  text: `sed -n 's/^ *0: /drbd /; /^drbd /,/ oos:/p' /proc/drbd 2>/dev/null || :
+constraints=$(timeout 20 cibadmin --query --scope constraints 2>/dev/null) &&
+  printf '%s\\n' "$constraints" | sed -n -e 's/.*id="${keptOffId('\\([^"]*\\)')}".*/off \\1/p' -e '${PRINT_NEWEST}'`,
+};
+
+/** Does not list a suspended file system, which could block. */
 export const READ_MIRROR: Script = {
   timeout: 50,
-  text: `echo "drbd $(sed -n 's/^ *0: //p' /proc/drbd 2>/dev/null)"
-for ready in ${MIRROR_DIRECTORY}/*.restore.ready; do
+  text: `${READ_DRBD.text}
+grep -qs '${SUSPENDED}' /proc/drbd || for ready in ${MIRROR_DIRECTORY}/*.restore.ready; do
   [ ! -e "$ready" ] || [ -d "\${ready%.restore.ready}" ] || echo "half \${ready%.restore.ready}"
 done
-timeout 20 cibadmin --query --scope constraints 2>/dev/null | sed -n 's/.*id="${keptOffId('\\([^"]*\\)')}".*/off \\1/p'
 timeout 30 crm_mon --one-shot --output-as=xml 2>/dev/null || :
 `,
 };
@@ -52,7 +68,10 @@ timeout 30 crm_mon --one-shot --output-as=xml 2>/dev/null || :
 export function parseMirror(output: string): MirrorEvidence {
   const [, connection, disk = '', peerDisk = ''] = /^drbd cs:(\S+) ro:\S+ ds:([^/\s]+)\/(\S+)/m.exec(output) ?? [];
   const cluster = parseCluster(output.slice(Math.max(0, output.indexOf('<'))));
+  const [newest] = linesAfter(output, 'newest');
   return {
+    ...(newest === undefined ? {} : { newest }),
+    ...(new RegExp(SUSPENDED).test(output) ? { suspended: true } : {}),
     halfRestored: linesAfter(output, 'half'),
     keptOff: linesAfter(output, 'off'),
     ...(connection === undefined || connection === 'Unconfigured' ? {} : { drbd: { connection, disk, peerDisk } }),

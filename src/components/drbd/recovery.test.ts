@@ -1,5 +1,6 @@
 // What `recover` and `host replace` make of a pair of servers: what is read, and a table of situations.
 import { describe, expect, it } from 'vitest';
+import { runShell } from '../../../test/support/run-shell.ts';
 import type { HostView, RecoveryOptions } from '../../model/recovery.ts';
 import { parseMirror } from './evidence.ts';
 import type { ClusterEvidence, MirrorEvidence, ResourceEvidence } from './evidence.ts';
@@ -141,6 +142,34 @@ describe('a pair', () => {
       { without: ['srv2'] },
     ],
     [
+      'whose survivor reports UpToDate but is excluded by the fence constraint',
+      last({ newest: 'srv2', cluster: cluster(NOT_MOUNTED) }),
+      [expect.stringMatching(/^refuse: the disk of srv1 is older than that of srv2/)],
+    ],
+    [
+      'whose stale StandAlone survivor is accepted',
+      last({ newest: 'srv2', drbd: { ...alone, connection: 'StandAlone' }, cluster: cluster(NOT_MOUNTED) }),
+      ['srv1 go on with the disk of srv1: what only srv2 has written'],
+      { without: ['srv2'] },
+    ],
+    [
+      'whose survivor holds the fence constraint',
+      last({ newest: 'srv1', cluster: cluster(NOT_MOUNTED) }),
+      ['srv1 have Pacemaker try again to mount the mirrored file system'],
+      { without: ['srv2'] },
+    ],
+    [
+      'whose primary is suspended without quorum',
+      last({ suspended: true, cluster: cluster({ ...WELL, quorate: false }) }),
+      ['refuse: Pacemaker has no majority: it starts nothing'],
+    ],
+    [
+      'whose suspended primary is told that the peer is off',
+      last({ suspended: true, cluster: cluster({ ...WELL, quorate: false }) }),
+      ['srv1 resume writes without srv2'],
+      { without: ['srv2'] },
+    ],
+    [
       'of which one was still being filled',
       last({ drbd: { ...OLDER, disk: 'Inconsistent' }, cluster: cluster(NOT_MOUNTED) }),
       ['refuse: the disk of srv1 may be older than that of srv2 (Inconsistent)'],
@@ -149,7 +178,7 @@ describe('a pair', () => {
     [
       'that both have written apart',
       both({ drbd: { ...up, connection: 'StandAlone' }, cluster: cluster(WELL) }),
-      ['nothing', 'the disks are not mirrored: both servers may have written while they were apart'],
+      ['nothing', 'the disks are not mirrored: DRBD has dropped the connection (StandAlone)'],
     ],
     [
       'whose Pacemaker has given up mounting',
@@ -191,6 +220,25 @@ describe('a pair', () => {
   });
 });
 
+it.each([
+  ['UpToDate', { newest: 'srv2' }],
+  ['Consistent', { newest: 'srv2' }],
+  ['Consistent', {}],
+])('reserves promotion for an accepted survivor that is %s, with the constraint %j', (disk, constraint) => {
+  const views = last({ ...constraint, drbd: { ...alone, disk }, cluster: cluster({ files: down, mariadb: down }) });
+  const verdict = decideMirror(UNITS, views, { without: ['srv2'], waited: 0 });
+  const run = (cib: string) =>
+    runShell(`timeout() { shift; "$@"; }; drbdadm() { echo "$*"; }; crm_resource() { :; }
+cibadmin() { if [ "$1" = --query ]; then echo '${cib}'; else echo $*; fi; }
+${verdict.kind === 'steps' ? verdict.steps[0].script.text : ''}`);
+  expect(run('<cib epoch="40" admin_epoch="2"/>').stdout.trim().split('\n')).toEqual([
+    "--modify --xml-text <cib admin_epoch='3'/>",
+    expect.stringMatching(/^--modify --allow-create .*<rsc_location id="drbd-fence-by-handler.* value="srv1"/),
+    ...(disk === 'UpToDate' ? [] : ['primary --force mirror', 'secondary mirror']),
+  ]);
+  expect(run('')).toMatchObject({ code: 1, stdout: '' });
+});
+
 describe('a blank server in the place of a lost one', () => {
   const other = (drbd: MirrorEvidence['drbd'], keptOff: readonly string[] = []): HostView<MirrorEvidence> =>
     read('srv1', { ...NOTHING, keptOff, ...(drbd === undefined ? {} : { drbd }) });
@@ -201,6 +249,11 @@ describe('a blank server in the place of a lost one', () => {
     ['goes on being filled', [other({ ...up, connection: 'SyncSource' }), read('srv2', server({}))], undefined],
     ['is refused while the old one lives', [other(up), blank], /^the old srv2 still mirrors/],
     ['is refused when the other has less', [other({ ...alone, disk: 'Consistent' }), blank], /its disk is Consistent$/],
+    [
+      'is refused when the other is stale',
+      [read('srv1', server({ drbd: alone, newest: 'srv2' })), blank],
+      /continued alone/,
+    ],
     ['is refused when the other does not run', [other(undefined), blank], /its disk is not in use$/],
   ] as const)('%s', (_name, views, expected) => {
     const verdict = mayReplace(views, 'srv2');

@@ -13,6 +13,7 @@ import { letStart } from '../shared/mirror-halt.ts';
 import { MIRROR, MIRROR_FILES } from '../shared/mirror-place.ts';
 import { parseMirror, READ_MIRROR } from './evidence.ts';
 import type { ClusterEvidence, MirrorEvidence } from './evidence.ts';
+import { reservePromotion } from './fence-constraint.ts';
 
 type View = HostView<MirrorEvidence>;
 type ReadView = Extract<View, { readonly read: true }>;
@@ -56,15 +57,7 @@ export function decideMirror(
   if (seen === undefined || cluster === undefined) {
     return refuse('neither server of the pair can be reached', 'switch one of them on');
   }
-  if (!cluster.quorate) {
-    return (
-      waits(options, 'majority', 'Pacemaker has no majority yet') ??
-      refuse(
-        'Pacemaker has no majority: it starts nothing',
-        'bring the other server or the quorum device back: one is enough',
-      )
-    );
-  }
+  if (!cluster.quorate) return withoutQuorum({ seen, views, options });
   const [unclean] = cluster.unclean;
   if (unclean !== undefined) return notKnownToBeOff(unclean, { seen, views, options });
   if (cluster.maintenance) {
@@ -82,6 +75,28 @@ interface Situation {
   readonly seen: ReadView;
   readonly views: readonly View[];
   readonly options: RecoveryOptions;
+}
+
+/** Pacemaker fences nobody without quorum, so only the operator can release a suspended primary. */
+function withoutQuorum({ seen, views, options }: Situation): RecoveryVerdict {
+  const { suspended, newest = seen.host } = seen.view;
+  const lost = suspended === true && newest === seen.host ? views.find((view) => !view.read)?.host : undefined;
+  if (lost !== undefined && options.without.includes(lost)) {
+    const script = { timeout: 60, text: `drbdadm resume-io ${MIRROR}` };
+    return {
+      ...one({ host: seen.host, does: `resume writes without ${lost}`, script }),
+      warnings: [`if ${lost} is still running, it can take over, and writes made on ${seen.host} from now on are lost`],
+    };
+  }
+  const resume =
+    lost === undefined ? '' : `. To resume writes now, power ${lost} off and run \`hastack recover --without ${lost}\``;
+  return (
+    waits(options, 'majority', 'Pacemaker has no majority yet') ??
+    refuse(
+      'Pacemaker has no majority: it starts nothing',
+      `bring the other server or the quorum device back: one is enough${resume}`,
+    )
+  );
 }
 
 /** Nothing of a lost server is started elsewhere before it is known to be off: both would write. */
@@ -112,11 +127,12 @@ function notKnownToBeOff(lost: string, { seen, views, options }: Situation): Rec
 
 function notMounted({ seen, views, options }: Situation): RecoveryVerdict {
   const read = views.flatMap((view) => (view.read ? [view] : []));
-  const apart = splitBrain(read);
-  if (apart !== undefined) return refuse(apart, 'say whose data go: `hastack status` has the commands');
+  const apart = standAlone(read);
   const away = views.find((view) => !view.read)?.host;
+  if (apart !== undefined && away === undefined) return refuse(apart, '`hastack status` shows the cause and the fix');
   const disk = seen.view.drbd?.disk;
-  if (away === undefined || disk === undefined || disk === 'UpToDate') {
+  const stale = seen.view.newest === away;
+  if (away === undefined || disk === undefined || (disk === 'UpToDate' && !stale)) {
     return (
       waits(options, 'mount', 'Pacemaker mounts the mirrored file system') ??
       one({
@@ -126,9 +142,11 @@ function notMounted({ seen, views, options }: Situation): RecoveryVerdict {
       })
     );
   }
-  const older = `the disk of ${seen.host} may be older than that of ${away} (${disk})`;
-  const usable = disk === 'Consistent' || disk === 'Outdated';
-  if (usable && options.without.includes(away)) return one(takeOlder(seen.host, away));
+  const older = stale
+    ? `the disk of ${seen.host} is older than that of ${away}, which continued alone after replication broke`
+    : `the disk of ${seen.host} may be older than that of ${away} (${disk})`;
+  const usable = disk === 'Consistent' || disk === 'Outdated' || disk === 'UpToDate';
+  if (usable && options.without.includes(away)) return one(takeOlder(seen, away));
   return (
     waits(options, 'majority', `${away} is away, and ${older}`) ??
     refuse(older, `switch ${away} on${usable ? `; if it is lost for good: \`hastack recover --without ${away}\`` : ''}`)
@@ -136,15 +154,17 @@ function notMounted({ seen, views, options }: Situation): RecoveryVerdict {
 }
 
 /** DRBD calls it up to date from then on, and Pacemaker promotes it like any other. */
-function takeOlder(host: string, lost: string): RecoveryStep {
+function takeOlder({ host, view }: ReadView, lost: string): RecoveryStep {
+  const commands = [
+    reservePromotion(host),
+    ...(view.drbd?.disk === 'UpToDate' ? [] : [`drbdadm primary --force ${MIRROR}`, `drbdadm secondary ${MIRROR}`]),
+    'crm_resource --cleanup >/dev/null',
+  ];
   return {
     host,
     does: `go on with the disk of ${host}`,
     destroys: `what only ${lost} has written`,
-    script: {
-      timeout: 120,
-      text: `drbdadm primary --force ${MIRROR} && drbdadm secondary ${MIRROR} && crm_resource --cleanup >/dev/null`,
-    },
+    script: { timeout: 120, text: commands.join(' && ') },
   };
 }
 
@@ -160,7 +180,7 @@ function startUnits(units: readonly Unit[], { seen, cluster, read, options }: Mo
     return state === undefined || state.runs ? [] : [{ ...unit, ...state }];
   });
   const [first] = down;
-  const apart = splitBrain(read);
+  const apart = standAlone(read);
   if (first === undefined) return { kind: 'nothing-to-do', left: apart === undefined ? [] : [apart] };
   const half = read.flatMap(({ view }) => view.halfRestored);
   if (half.length > 0) {
@@ -196,11 +216,9 @@ function startPacemaker(host: string): RecoveryStep {
   return { host, does: 'start Pacemaker, which does not run', script };
 }
 
-function splitBrain(read: readonly ReadView[]): string | undefined {
+function standAlone(read: readonly ReadView[]): string | undefined {
   const alone = read.find(({ view }) => view.drbd?.connection === 'StandAlone');
-  return alone === undefined
-    ? undefined
-    : 'the disks are not mirrored: both servers may have written while they were apart';
+  return alone === undefined ? undefined : 'the disks are not mirrored: DRBD has dropped the connection (StandAlone)';
 }
 
 function one(step: RecoveryStep): Extract<RecoveryVerdict, { readonly kind: 'steps' }> {

@@ -3,23 +3,47 @@
 // Pacemaker would start DRBD there as soon as it joins, long before it is configured, and switch the server off when it cannot
 // stop it again. So the mirror is kept off it until its own part of the deployment is done (create.ts).
 import type { ClusterContext } from '../../model/component.ts';
+import { disksFor } from '../../model/disks.ts';
 import type { HostView, Recovery, RecoveryVerdict } from '../../model/recovery.ts';
 import { sh } from '../../remote/shell.ts';
-import { MIRROR_CLONE } from '../shared/mirror-place.ts';
+import { parseChosenDisk, readChosenDisk } from '../../resources/mirror-disk.ts';
+import type { SizedDisk } from '../../resources/mirror-disk.ts';
+import { MIRROR, MIRROR_CLONE } from '../shared/mirror-place.ts';
 import { parseMirror, READ_MIRROR } from './evidence.ts';
 import type { MirrorEvidence } from './evidence.ts';
 
-export function mirrorReplacement(ctx: ClusterContext, host: string): Recovery<MirrorEvidence> {
+interface ReplacementEvidence extends MirrorEvidence {
+  /** Size of the DRBD volume, read on the survivor. */
+  readonly sectors?: number;
+  /** Read on the new server. */
+  readonly newDisk?: SizedDisk | undefined;
+}
+
+const SECTOR = 512;
+/** From sysfs, because a secondary's device cannot be opened. */
+const READ_SECTORS = 'echo "sectors $(cat /sys/block/drbd0/size 2>/dev/null)"\n';
+
+export function mirrorReplacement(ctx: ClusterContext, host: string): Recovery<ReplacementEvidence> {
+  const member = ctx.members('drbd').find(({ name }) => name === host);
+  const choice = member === undefined ? [] : disksFor(member, ctx.options('drbd'));
   return {
     id: 'mirror-data',
     hosts: ctx.members('drbd').map(({ name }) => name),
-    read: () => READ_MIRROR,
-    parse: (_host, output) => parseMirror(output),
+    read: (each) => ({
+      timeout: 180,
+      text: (each === host ? readChosenDisk(choice) : READ_SECTORS) + READ_MIRROR.text,
+    }),
+    parse: (each, output) => ({
+      ...parseMirror(output),
+      ...(each === host
+        ? { newDisk: parseChosenDisk({ choice, resource: MIRROR }, output) }
+        : { sectors: Number(/^sectors (\d+)/m.exec(output)?.[1] ?? 0) }),
+    }),
     decide: (views) => ({ ...mayReplace(views, host), evidence: [] }),
   };
 }
 
-export function mayReplace(views: readonly HostView<MirrorEvidence>[], host: string): RecoveryVerdict {
+export function mayReplace(views: readonly HostView<ReplacementEvidence>[], host: string): RecoveryVerdict {
   const other = views.find((view) => view.host !== host);
   const fresh = views.find((view) => view.host === host);
   const drbd = other?.read === true ? other.view.drbd : undefined;
@@ -30,6 +54,15 @@ export function mayReplace(views: readonly HostView<MirrorEvidence>[], host: str
       hint: `first \`hastack recover\`; a new disk in ${host} has nothing that it could be filled from`,
     };
   }
+  if (other.view.newest === host) {
+    return {
+      kind: 'refuse',
+      reason: `${other.host} does not have all data: the old ${host} continued alone after replication broke`,
+      hint: `to accept the older data, power ${host} off and run \`hastack recover --without ${host}\` first`,
+    };
+  }
+  const small = tooSmall(fresh, other.view.sectors ?? 0);
+  if (small !== undefined) return small;
   // After a run that was cut the new one mirrors already.
   const begun = fresh?.read === true && fresh.view.drbd !== undefined;
   if (drbd.connection === 'Connected' && !begun) {
@@ -50,4 +83,21 @@ export function mayReplace(views: readonly HostView<MirrorEvidence>[], host: str
     },
   };
   return { kind: 'steps', steps: [step], warnings: [], left: [] };
+}
+
+function tooSmall(fresh: HostView<ReplacementEvidence> | undefined, sectors: number): RecoveryVerdict | undefined {
+  if (fresh?.read !== true || fresh.view.newDisk === undefined) return undefined;
+  const { path, bytes } = fresh.view.newDisk;
+  const missing = (sectors - usableSectors(bytes / SECTOR)) * SECTOR;
+  if (missing <= 0) return undefined;
+  return {
+    kind: 'refuse',
+    reason: `${path} of ${fresh.host} is ${Math.ceil(missing / 1024 ** 2)} MiB too small for the DRBD volume`,
+    hint: 'install a disk at least as large as that of the other server; models of one nominal size can differ',
+  };
+}
+
+/** Internal metadata takes 72 sectors, and 8 per 128 MiB for the bitmap. DRBD 8.4 user's guide, "Estimating meta data size". */
+function usableSectors(disk: number): number {
+  return Math.floor(disk / 8) * 8 - Math.ceil(disk / 2 ** 18) * 8 - 72;
 }

@@ -1,20 +1,25 @@
 // Instances of a compute host that dies run again on another one. Pacemaker notices it and switches it off; then the program
 // here has Nova start its instances elsewhere, the most important first.
 // What it costs to wait for the host instead, and why an instance must never run twice: docs/guide/instance-ha.md.
-import { hostNamed, hostsWithRole } from '../../model/cluster.ts';
-import { component } from '../../model/component.ts';
+import { hostsWithRole } from '../../model/cluster.ts';
+import { MENDS_ITSELF, component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
-import { instancesAreShared } from '../../model/mirror-share.ts';
+import { sharedDiskStore } from '../../model/instance-disks.ts';
+import { watchedHosts } from '../../model/remote-hosts.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
-import { file } from '../../resources/file.ts';
+import { absent, file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { boardQuestions } from '../pacemaker/fencing.ts';
 import { failure } from './failure.ts';
-import { INSTANCE_HA_PROGRAM, STATE_FILE } from './program.ts';
+import { AGENT_MODULES } from './modules.ts';
+import { EVACUATING, RELEASED, STATE_FILE } from './settings.ts';
 
 const NAME = 'hastack-instance-ha';
-const PROGRAM = '/usr/local/lib/hastack/instance-ha';
+const DIRECTORY = '/usr/local/lib/hastack/instance-ha-agent';
+const CONFIG = '/etc/hastack/instance-ha-agent.json';
+/** The agent of 79f3b233. It keeps working until the unit has switched to the new paths. */
+const SUPERSEDED = ['/usr/local/lib/hastack/instance-ha', '/etc/hastack/instance-ha.json'];
 const NOTIFIES = [`unit:${NAME}`];
 
 export default component({
@@ -23,7 +28,10 @@ export default component({
   roles: ['control'],
   after: ['nova', 'pacemaker'],
   when: (cluster) => 'instance-ha' in cluster.services && hostsWithRole(cluster, 'compute').length > 0,
-  steps: [{ on: 'each', resources }],
+  steps: [
+    { on: 'each', resources },
+    { on: 'each', resources: () => SUPERSEDED.map((path) => absent(path)) },
+  ],
   health: () => [
     {
       name: 'instances of lost hosts run elsewhere',
@@ -35,52 +43,64 @@ if time.time() - state["at"] > 120: sys.exit(0)
 for each in state["left"]: print(each["host"], each["name"], "stays:", each["why"])
 for host in state["lost"]: print(host, "is lost")
 for host in state.get("returning", []): print(host, "is back, and takes no instances yet")
-sys.exit(1 if state["lost"] or state.get("returning") else 0)'`,
+sys.exit(1 if state["lost"] or state.get("returning") else ${MENDS_ITSELF} if state["left"] else 0)'`,
     },
     {
       name: 'the fullest compute host may die: its instances fit on the others',
+      // Not waited for: it may be red because of the very host that maintenance is about to enable.
       script: `python3 -c 'import json, sys, time
 try: state = json.load(open("${STATE_FILE}"))
 except FileNotFoundError: sys.exit(0)
 room = state.get("room")
 if time.time() - state["at"] > 120 or not room: sys.exit(0)
 print(room["host"], "runs", room["instances"], "instances;", room["homeless"], "of them,", room["memory"], "MiB, would find no room")
-sys.exit(1 if room["homeless"] else 0)'`,
+sys.exit(${MENDS_ITSELF} if room["homeless"] else 0)'`,
     },
   ],
   failure,
 });
 
 function resources(ctx: HostContext): readonly Resource[] {
-  const { atOnce = 5, rebuild = false } = ctx.options('instance-ha');
-  const boards = [...boardQuestions(ctx)].map(([host, board]) => [
-    host,
-    { address: ctx.addressOf(host, 'internal'), watchdog: hostNamed(ctx.cluster, host)?.watchdog === true, ...board },
-  ]);
-  const config = {
-    host: ctx.host.name,
-    atOnce,
-    rebuild,
-    sharedDisks: 'ceph' in ctx.cluster.services || instancesAreShared(ctx.cluster),
-    boards: Object.fromEntries(boards) as unknown,
-  };
   return [
-    file({ path: PROGRAM, content: INSTANCE_HA_PROGRAM, mode: '0755', notifies: NOTIFIES }),
-    file({
-      path: '/etc/hastack/instance-ha.json',
-      content: `${JSON.stringify(config, null, 2)}\n`,
-      notifies: NOTIFIES,
-    }),
+    ...Object.entries(AGENT_MODULES).map(([name, content]) =>
+      file({ path: `${DIRECTORY}/${name}.py`, content, notifies: NOTIFIES }),
+    ),
+    file({ path: CONFIG, content: `${JSON.stringify(agentSettings(ctx), null, 2)}\n`, notifies: NOTIFIES }),
     configFile(ctx, {
       path: `/etc/systemd/system/${NAME}.service`,
       format: 'systemd',
       tree: {
         Unit: { Description: 'Starts instances of lost hosts elsewhere', After: 'network-online.target' },
-        Service: { ExecStart: PROGRAM, Restart: 'always', RestartSec: '5' },
+        Service: {
+          ExecStart: `/usr/bin/python3 -B ${DIRECTORY}/agent.py ${CONFIG}`,
+          Restart: 'always',
+          RestartSec: '5',
+        },
         Install: { WantedBy: 'multi-user.target' },
       },
       notifies: NOTIFIES,
     }),
     unit(NAME),
   ];
+}
+
+/** As programs/settings.py reads them. */
+function agentSettings(ctx: HostContext): object {
+  const { atOnce = 5, rebuild = false } = ctx.options('instance-ha');
+  const watched = new Set(watchedHosts(ctx.cluster).map(({ name }) => name));
+  const hosts = [...boardQuestions(ctx)].map(([name, { agent, input, isMember }]) => {
+    const address = ctx.addressOf(name, 'internal');
+    return [name, { address, is_member: isMember, watchdog: watched.has(name), agent, input }] as const;
+  });
+  const computes = hostsWithRole(ctx.cluster, 'compute');
+  return {
+    name: ctx.host.name,
+    at_once: atOnce,
+    rebuild,
+    hosts: Object.fromEntries(hosts),
+    disk_stores: Object.fromEntries(computes.map(({ name }) => [name, sharedDiskStore(ctx.cluster, name)])),
+    evacuating: EVACUATING,
+    released: RELEASED,
+    report: STATE_FILE,
+  };
 }

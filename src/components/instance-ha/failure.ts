@@ -9,7 +9,13 @@ import { thirdParty } from '../../model/mirror.ts';
 import { seconds } from '../../model/seconds.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { TO_BOOT } from '../shared/to-boot.ts';
-import { LOST_AFTER, LOOK_EVERY } from '../pacemaker/remotes.ts';
+import { CONFIRM_SECONDS, LOST_AFTER, LOOK_EVERY } from '../pacemaker/remotes.ts';
+
+const CONFIRMED: Term = {
+  name: 'a majority of the controllers confirms that it is unreachable',
+  seconds: seconds(CONFIRM_SECONDS, CONFIRM_SECONDS, CONFIRM_SECONDS + LOOK_EVERY),
+  source: `fence monitor: each controller probes for ${CONFIRM_SECONDS} s`,
+};
 
 export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly ComponentRule[] {
   const withoutPower = evacuated({
@@ -17,11 +23,16 @@ export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly 
     seconds: seconds(2, 4, LOST_AFTER + LOOK_EVERY),
     source: 'instance-ha, a look every second; where the board is silent too, Pacemaker',
   });
-  const silent = evacuated({
-    name: 'Pacemaker misses its remote node',
-    seconds: seconds(LOST_AFTER, LOST_AFTER + LOOK_EVERY / 2, LOST_AFTER + LOOK_EVERY),
-    source: `ocf:pacemaker:remote, op monitor interval (${LOOK_EVERY} s), timeout (${LOST_AFTER} s)`,
-  });
+  const members = serviceHosts(cluster, 'pacemaker');
+  const hasRemoteNodes = hostsWithRole(cluster, 'compute').some(({ name }) => !members.includes(name));
+  const silent = evacuated(
+    {
+      name: 'Pacemaker misses its remote node',
+      seconds: seconds(LOST_AFTER, LOST_AFTER + LOOK_EVERY / 2, LOST_AFTER + LOOK_EVERY),
+      source: `ocf:pacemaker:remote, op monitor interval (${LOOK_EVERY} s), timeout (${LOST_AFTER} s)`,
+    },
+    ...(hasRemoteNodes ? [CONFIRMED] : []),
+  );
   return [
     {
       id: 'instance-ha',
@@ -76,10 +87,10 @@ function heartbeats(cluster: Cluster): ReadonlyMap<string, readonly NetworkUse[]
   );
 }
 
-function evacuated(noticed: Term): Interruption {
+function evacuated(...noticed: readonly Term[]): Interruption {
   return {
     terms: [
-      noticed,
+      ...noticed,
       { name: 'the host is fenced and known to be off', seconds: seconds(2, 5, 20), source: 'fence agent; op timeout' },
       {
         name: 'force-down, then the instance is started on another host',

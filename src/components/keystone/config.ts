@@ -4,6 +4,7 @@ import type { ConfigTree } from '../../formats/config-tree.ts';
 import type { HostContext } from '../../model/component.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { MIDDLEWARE, cacheSection } from '../oslo/sections.ts';
+import { hasMirror } from '../shared/mirror.ts';
 import { timer } from '../shared/timers.ts';
 import type { TimerContext } from '../shared/timers.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
@@ -21,6 +22,12 @@ export const CREDENTIAL_SECRET = 'keystone/credential';
 /** Seconds. In the window after it has expired a token still ends what a service began with it: Keystone's default. */
 const TOKEN = { expiration: 14_400, window: 172_800 } as const;
 
+/**
+ * One late reply marks a memcached dead for the whole process (oslo_cache/_memcache_pool.py). The busy survivor of a pair has no
+ * other, so Keystone then runs uncached until the retry. Retrying a dead server costs one socket timeout.
+ */
+const PAIR_CACHE = { memcache_dead_retry: 3 } as const;
+
 /** Seconds for which a token must be readable after it was issued, an hour more for clocks and caches. */
 export function readableFor(ctx: TimerContext): number {
   const option = (name: string, rendered: number): number =>
@@ -36,7 +43,7 @@ export function keystoneConf(ctx: HostContext): ConfigTree {
     // minutes at most). When the host is busy, as after a boot, the flush runs into the time-out, and python-memcached keeps the
     // connection on which its answer is yet to come: from then on every key gets the value of another one, users those of others
     // too. Source: memcache.py, _Host._get_socket; seen after a power cut: Keystone refused valid tokens for minutes.
-    cache: cacheSection(ctx),
+    cache: { ...cacheSection(ctx), ...(hasMirror(ctx.cluster) ? PAIR_CACHE : {}) },
     // As much as bcrypt reads. With more Keystone warns at every log-in.
     identity: { max_password_length: 72 },
     token: { provider: 'fernet', expiration: TOKEN.expiration },

@@ -5,6 +5,7 @@
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { cephUser, poolName } from '../../model/ceph.ts';
 import type { HostContext } from '../../model/component.ts';
+import { hasDefaultInstancesPath } from '../../model/instance-disks.ts';
 import { cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { cinderSection, clientSection, endpointSection, serviceUserSection } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
@@ -48,6 +49,11 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
     libvirt: libvirtSection(ctx),
     oslo_concurrency: concurrencySection(NAME),
     oslo_messaging_rabbit: RABBIT,
+    // An evacuated instance's directory would otherwise stay on its old host, and a migration back would fail.
+    // Nova forbids this on a shared directory, which an overridden path may be.
+    ...(withCeph(ctx) && hasDefaultInstancesPath(ctx.cluster, ctx.host.name)
+      ? { workarounds: { ensure_libvirt_rbd_instance_dir_cleanup: true } }
+      : {}),
   };
 }
 

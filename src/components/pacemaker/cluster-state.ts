@@ -50,6 +50,9 @@ export interface Fencing {
   readonly at: string;
 }
 
+/** Pacemaker calls a lost compute host merely offline. fence-monitor.py sets this attribute, plus its name, until it is fenced. */
+export const UNCLEAN_ATTRIBUTE = 'hastack-unclean-';
+
 export const ASK_CLUSTER =
   'timeout 20 crm_mon --one-shot --inactive --exclude=operations,failcounts,bans --output-as=xml 2>/dev/null';
 
@@ -61,6 +64,7 @@ export function parseClusterState(output: string): ClusterState | undefined {
   const [options] = xmlElements(elements, 'cluster_options');
   if (controller === undefined || options === undefined) return undefined;
   const resources = xmlElements(elements, 'resource').map(resourceOf);
+  const lost = uncleanRemotes(elements);
   return {
     controller: xmlAttribute(controller, 'name')?.value,
     quorate: is(controller, 'with_quorum'),
@@ -68,7 +72,7 @@ export function parseClusterState(output: string): ClusterState | undefined {
     maintenance: is(options, 'maintenance-mode'),
     nodes: xmlElements(xmlElements(elements, 'nodes'), 'node').map((node) => ({
       host: text(node, 'name'),
-      state: nodeState(node, resources),
+      state: nodeState(node, resources, lost),
     })),
     resources,
     failures: openFailures(elements),
@@ -92,11 +96,17 @@ export function stateOf({ nodes }: ClusterState, host: string): NodeState | unde
   return nodes.find((node) => node.host === host)?.state;
 }
 
-function nodeState(node: XmlElement, resources: readonly ResourceState[]): NodeState {
+function uncleanRemotes(elements: readonly XmlElement[]): readonly string[] {
+  return xmlElements(elements, 'attribute')
+    .filter((each) => text(each, 'name').startsWith(UNCLEAN_ATTRIBUTE))
+    .map((each) => text(each, 'value'));
+}
+
+function nodeState(node: XmlElement, resources: readonly ResourceState[], lost: readonly string[]): NodeState {
   if (is(node, 'unclean')) return 'unclean';
   // A compute host is called online as long as the cluster tries to reach it. Its connection has its name.
   const isTried = resources.some(({ id, runs }) => id === text(node, 'name') && !runs);
-  if (!is(node, 'online') || isTried) return 'offline';
+  if (!is(node, 'online') || isTried) return lost.includes(text(node, 'name')) ? 'unclean' : 'offline';
   return (['pending', 'maintenance', 'standby'] as const).find((state) => is(node, state)) ?? 'online';
 }
 

@@ -4,6 +4,7 @@
 // The addresses are Keepalived's, which Pacemaker runs like any service: it moves them in half a second, Pacemaker only after
 // the lost host is known to be off (measured: 5 s and more). A host without a majority keeps what runs and starts nothing.
 // Manual: https://clusterlabs.org/projects/pacemaker/doc/
+import UNIT_AGENT from '#programs/pacemaker/unit-agent.sh';
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import { component } from '../../model/component.ts';
@@ -18,18 +19,19 @@ import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
 import { hasMirror, mirroredUnits } from '../shared/mirror.ts';
-import { mirrorMarkup, unitMarkup } from '../shared/mirror-cib.ts';
+import { addressesFirst, mirrorMarkup, unitMarkup } from '../shared/mirror-cib.ts';
 import { witnessOf } from '../shared/witness.ts';
 import { hostLeaves, hostReturns } from './absence.ts';
 import { COROSYNC_CONF, COROSYNC_PORT, corosyncConf, linkUses } from './corosync.ts';
 import { resourceRecovery } from './failed-resources.ts';
-import { fenceDevices, isFenced, passwordScripts } from './fencing.ts';
+import { fenceMonitor, fenceMonitorHealth } from './fence-monitor.ts';
+import { fenceDevices, fencingDelay, isFenced, passwordScripts } from './fencing.ts';
 import { lateJoin } from './late-join.ts';
 import { leaveAlone, watchAgain } from './leave-alone.ts';
 import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
 import { AUTHKEY, REMOTE_KEY, remoteNodes } from './remotes.ts';
 import { watchdogFencing } from './watchdog.ts';
-import { UNIT_AGENT, agentPath, cloneId, unitResource } from './unit-agent.ts';
+import { agentPath, cloneId, unitResource } from './unit-agent.ts';
 
 /** Seconds until a cluster that starts has a controller: it waits 20 for members that are on their way. */
 const ELECTION_SECONDS = 120;
@@ -52,11 +54,12 @@ export default component({
     { on: 'each', resources: files },
     { on: 'each', resources: daemons },
     { on: 'each', resources: joined },
+    { on: 'each', resources: fenceMonitor },
     { on: 'one', resources: fencingFirst },
   ],
   manages: { told, leaveAlone, watchAgain, hostLeaves, hostReturns, nodeRecovery, nodeReplacement },
   recovery: resourceRecovery,
-  health: () => [
+  health: (ctx) => [
     {
       name: 'Pacemaker has a majority',
       // Not crm_mon, which works through the whole configuration: this is asked every second during a drill.
@@ -66,6 +69,7 @@ export default component({
   *) echo 'Pacemaker does not answer'; false ;;
 esac`,
     },
+    ...fenceMonitorHealth(ctx),
   ],
   // A quorum device votes too: simulate/rules/pacemaker.ts.
   failure: ({ cluster }) =>
@@ -148,7 +152,9 @@ function properties(ctx: ClusterContext): Readonly<Record<string, string>> {
     // Busy members would do one thing at a time, and fencing would wait in line. What they do for us costs little.
     'load-threshold': '1000%',
     // Two that have lost each other, and nobody to say who goes on: the one with the mirror is the last to be switched off.
-    ...(hasMirror(ctx.cluster) && thirdParty(ctx.cluster) === undefined ? { 'priority-fencing-delay': '10s' } : {}),
+    ...(hasMirror(ctx.cluster) && thirdParty(ctx.cluster) === undefined
+      ? { 'priority-fencing-delay': `${fencingDelay(ctx.cluster)}s` }
+      : {}),
   };
 }
 
@@ -156,19 +162,23 @@ function properties(ctx: ClusterContext): Readonly<Record<string, string>> {
 function told(ctx: ClusterContext, units: readonly ManagedUnit[]): readonly Resource[] {
   const devices = fenceDevices(ctx);
   const watchdogs = watchdogFencing(ctx.cluster, devices.hosts);
-  const mirrored = hasMirror(ctx.cluster) ? [mirrorMarkup(ctx), ...mirroredUnits(ctx).map(unitMarkup)] : [];
+  const remotes = remoteNodes(ctx, devices.hosts);
+  const mirrored = hasMirror(ctx.cluster)
+    ? [mirrorMarkup(ctx), ...mirroredUnits(ctx).map(unitMarkup), addressesFirst(mirroredUnits(ctx))]
+    : [];
   return [
     pacemakerConfiguration({
       properties: { ...properties(ctx), ...watchdogs.properties },
       resources: [
         ...devices.resources,
         ...watchdogs.resources,
-        ...remoteNodes(ctx, devices.hosts),
+        ...remotes.resources,
         ...mirrored.flatMap(({ resources }) => resources),
         ...units.map(unitResource),
       ],
       constraints: [
         ...devices.constraints,
+        ...remotes.constraints,
         ...mirrored.flatMap(({ constraints }) => constraints),
         ...ctx.members('pacemaker').flatMap(({ name }) => placeOf(name, units)),
       ],

@@ -5,7 +5,7 @@
 // Manuals: fence_redfish(8), fence_ipmilan(8); Pacemaker Explained, "Fencing"
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
-import type { Bmc, Host } from '../../model/cluster.ts';
+import type { Bmc, Cluster, Host } from '../../model/cluster.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
@@ -16,6 +16,10 @@ import { staying } from './staying.ts';
 const PASSWORDS = '/etc/hastack/fencing';
 /** Seconds between two log-ins that only ask whether the board still answers. Some boards are slow, and keep a log. */
 const ASK_EVERY = 120;
+/** Default of `bmc.timeout`, in seconds; as in net/board.ts. */
+const POWER_SECONDS = 120;
+/** Pacemaker's default stonith-timeout. It is added for the agent's requests, which `power_timeout` does not count. */
+const REQUEST_SECONDS = 60;
 
 interface Fenced {
   readonly host: Host;
@@ -84,13 +88,58 @@ export function fenceDevices(ctx: ClusterContext): FenceDevices {
 
 function fenceDevice(fenced: Fenced): Markup {
   const id = `fence-${fenced.host.name}`;
+  // The cluster decides nothing else during a start, so by default that keeps Pacemaker's 20 s.
+  const start = Math.max(20, Math.ceil(powerSeconds(fenced.bmc) / 6));
   return markup('primitive', { id, class: 'stonith', type: agentOf(fenced.bmc) }, [
-    staying(id),
-    markup('instance_attributes', { id: `${id}-board` }, pairs(`${id}-board`, parameters(fenced))),
+    // A device that is stopped after failures stays registered and can fence (Pacemaker 3.0, fenced_scheduler.c).
+    staying(id, { 'migration-threshold': '1', 'failure-timeout': `${ASK_EVERY}s` }),
+    markup(
+      'instance_attributes',
+      { id: `${id}-board` },
+      pairs(`${id}-board`, { ...parameters(fenced), ...timeouts(fenced) }),
+    ),
     markup('operations', {}, [
-      markup('op', { id: `${id}-monitor`, name: 'monitor', interval: `${ASK_EVERY}s`, timeout: '60s' }),
+      markup('op', { id: `${id}-start`, name: 'start', interval: '0s', timeout: `${start}s` }),
+      markup('op', { id: `${id}-monitor`, name: 'monitor', interval: `${ASK_EVERY}s`, timeout: `${3 * start}s` }),
     ]),
   ]);
+}
+
+/**
+ * A BMC may drop a request, and under Pacemaker the agents would by default poll without ever repeating it. With these settings
+ * it is repeated after half of the time: "on" by the agent, "off" by Pacemaker's second try (pcmk_off_retries).
+ */
+function timeouts({ host, bmc, next, isMember }: Fenced): Readonly<Record<string, string>> {
+  const seconds = powerSeconds(bmc);
+  // Waiting for a dead BMC would only delay the watchdog.
+  const fallsBack = host.watchdog === true && !isMember && bmc.timeout === undefined;
+  const off = REQUEST_SECONDS + (fallsBack ? 0 : seconds);
+  return {
+    disable_timeout: 'false',
+    power_timeout: String(Math.ceil(seconds / 2)),
+    retry_on: '2',
+    pcmk_off_timeout: `${off}s`,
+    pcmk_on_timeout: `${REQUEST_SECONDS + seconds}s`,
+    pcmk_reboot_timeout: `${next === 'off' ? off : off + seconds}s`,
+  };
+}
+
+function powerSeconds(bmc: Bmc): number {
+  return bmc.timeout ?? POWER_SECONDS;
+}
+
+function slowest(hosts: readonly Host[]): number {
+  return Math.max(0, ...hosts.flatMap(({ bmc }) => (bmc === undefined ? [] : [powerSeconds(bmc)])));
+}
+
+/** Seconds that one member may spend on powering a host off. */
+export function longestPowerOff({ hosts }: Cluster): number {
+  return REQUEST_SECONDS + slowest(hosts);
+}
+
+/** Seconds of head start when two servers fence each other. If the first power-off takes longer, both go off. */
+export function fencingDelay({ hosts }: Cluster): number {
+  return Math.ceil(slowest(hosts.filter(({ roles }) => roles.includes('control'))) / 4);
 }
 
 function agentOf({ kind }: Bmc): string {

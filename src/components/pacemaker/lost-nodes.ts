@@ -9,13 +9,13 @@ import type { Recovery, RecoveryOptions, RecoveryStep, RecoveryVerdict } from '.
 import { sh } from '../../remote/shell.ts';
 import { startUnitScript } from '../../resources/unit-scripts.ts';
 import { hasMirror } from '../shared/mirror.ts';
-import { ASK_CLUSTER, stateOf } from './cluster-state.ts';
+import { ASK_CLUSTER, UNCLEAN_ATTRIBUTE, stateOf } from './cluster-state.ts';
 import { anyMember, readNodes, spokesman } from './evidence.ts';
 import type { NodeEvidence, NodeView } from './evidence.ts';
 
 /** A cluster that starts waits 20 s for members that are on their way; a silent compute host is missed after 25. */
 const NOTICE_SECONDS = 40;
-/** Pacemaker's stonith-timeout of 60 s, and the fifth that it adds. */
+/** Enough for most BMCs. With a slower one the command is repeated. */
 const FENCING_SECONDS = 75;
 
 const NOTHING: RecoveryVerdict = { kind: 'nothing-to-do', left: [] };
@@ -112,7 +112,7 @@ function confirmOff(member: string, lost: string): RecoveryVerdict {
       // The cluster takes a moment to write it down.
       text: `${sh`timeout 50 stonith_admin --confirm ${lost}`} || exit 1
 for _ in $(seq 20); do
-  ${ASK_CLUSTER} | ${sh`grep -q ${`<node name="${lost}" .* unclean="true"`}`} || break
+  ${ASK_CLUSTER} | ${sh`grep -q -e ${`<node name="${lost}" .* unclean="true"`} -e ${`"${UNCLEAN_ATTRIBUTE}${lost}"`}`} || break
   sleep 1
 done`,
     },

@@ -38,6 +38,13 @@ describe('status', () => {
     expect(status(WELL.replace('<resource id="cmp2"', '$& pending="Starting"')).red).toEqual(['cmp2: offline']);
   });
 
+  it('takes a compute host for unclean when the fence monitor says so, unless it is connected', () => {
+    const marked =
+      '<node_attributes><node name="ctl3"><attribute name="hastack-unclean-cmp1" value="cmp1"/></node></node_attributes>$&';
+    expect(status(OFF.replace('<fence_history>', marked)).red).toEqual(['cmp1: unclean']);
+    expect(status(WELL.replace('<fence_history>', marked)).red).toEqual([]);
+  });
+
   it('tells what the majority sees, and is green after a fencing', () => {
     const found = status(`${WELL}journal cmp1 does not answer, and its board says that it is off\n`);
     expect(found.red).toEqual([]);

@@ -2,10 +2,11 @@
 //
 // These are no health checks: they are about the whole cluster, and too dear to be asked every second. The history of fencing
 // has no reasons; they stand in the journal of the member that asked for it, which is read only around that moment.
-// Sources: Pacemaker 3.0, unpack.c (pe_fence_node), fenced_remote.c (manual confirmation); instance-ha/silence.ts
+// Sources: Pacemaker 3.0, unpack.c (pe_fence_node), fenced_remote.c (manual confirmation); instance-ha/programs/watcher.py
 import type { Script } from '../../model/resource.ts';
 import { ASK_CLUSTER, parseClusterState, whoKnows } from './cluster-state.ts';
 import type { ClusterState, Failure, Fencing, NodeState } from './cluster-state.ts';
+import { MONITOR_UNIT } from './fence-monitor.ts';
 
 export interface PacemakerOverview {
   readonly controller: string | null;
@@ -50,6 +51,7 @@ before() {
   timeout 5 journalctl --quiet --output cat --unit "$1" --since "@$((at - $2))" --until "@$((at + 1))" | sed -n "/$3/s/^/journal /p"
 }
 before pacemaker 300 ' will be fenced: '
+before ${MONITOR_UNIT} 300 ' will be fenced: '
 before hastack-instance-ha 90 '${NO_POWER}'
 `,
 };
@@ -107,12 +109,12 @@ function deviceFault({ resources, failures }: ClusterState, host: string): strin
 function reasonOf({ target, client, origin, delegate }: Fencing, members: readonly MemberSays[]): string {
   if (delegate === 'a human') return 'somebody confirmed that it is off';
   const journal = members.find(({ host }) => host === origin)?.journal ?? [];
+  const reasons = journal.flatMap((line) => line.split(` node ${target} will be fenced: `)[1] ?? []);
   if (client !== 'pacemaker-controld') {
     return journal.includes(`journal ${target} ${NO_POWER}`)
       ? 'it had lost its power'
-      : `${client} on ${origin} asked for it`;
+      : (reasons.findLast((reason) => reason.endsWith(' cannot reach it')) ?? `${client} on ${origin} asked for it`);
   }
-  const reasons = journal.flatMap((line) => line.split(` node ${target} will be fenced: `)[1] ?? []);
   return reasons.at(-1) ?? `Pacemaker on ${origin} decided it`;
 }
 

@@ -5,6 +5,6 @@ import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import { pairs } from '../../resources/pacemaker.ts';
 
-export function staying(id: string): Markup {
-  return markup('meta_attributes', { id: `${id}-meta` }, pairs(`${id}-meta`, { 'resource-stickiness': '1' }));
+export function staying(id: string, meta: Readonly<Record<string, string>> = {}): Markup {
+  return markup('meta_attributes', { id: `${id}-meta` }, pairs(`${id}-meta`, { 'resource-stickiness': '1', ...meta }));
 }

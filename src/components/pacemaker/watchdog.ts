@@ -21,7 +21,7 @@ import { staying } from './staying.ts';
 
 const SBD_SECONDS = 30;
 const SILENT_SECONDS = 60;
-const ASSUMED_OFF_SECONDS = 90;
+export const ASSUMED_OFF_SECONDS = 90;
 
 /** Debian's units of sbd and of Pacemaker's remote daemon both read it. */
 export const SBD_DEFAULTS = `# Written by hastack; local changes are overwritten.

@@ -84,7 +84,7 @@ function promotable(): Markup {
 
 function files(): Markup {
   // Whoever has it is the last to be fenced, where that is a matter of time (priority-fencing-delay).
-  const meta = { ...STAY, priority: '10' };
+  const meta = { ...STAY, ...FAILURES, priority: '10' };
   const mount = {
     device: MIRROR_DEVICE,
     directory: MIRROR_DIRECTORY,
@@ -155,6 +155,22 @@ function addressMarkup({ unit, address }: MirroredContribution, meta: Readonly<R
       markup('rsc_colocation', { id: `${id}-with-unit`, rsc: id, 'with-rsc': resourceId(unit), score: 'INFINITY' }),
       order(`${id}-after-unit`, [resourceId(unit), id]),
     ],
+  };
+}
+
+/**
+ * The NFS grace period starts with the server, and clients cannot reclaim their locks until its address is up. An aborted
+ * transition starts nothing new until its running actions end, so no slow start may be under way between those two.
+ */
+export function addressesFirst(units: readonly MirroredContribution[]): Told {
+  const addresses = units.filter(({ address }) => address !== undefined).map(({ unit }) => addressId(unit));
+  const others = units.filter(({ address }) => address === undefined).map(({ unit }) => resourceId(unit));
+  const startOnly = { kind: 'Optional', symmetrical: 'false' };
+  return {
+    resources: [],
+    constraints: addresses.flatMap((first) =>
+      others.map((id) => order(`${id}-after-${first}`, [first, id], startOnly)),
+    ),
   };
 }
 

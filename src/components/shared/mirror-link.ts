@@ -12,7 +12,7 @@ import { thirdParty } from '../../model/mirror.ts';
 import { pairs } from '../../resources/pacemaker.ts';
 import { attributes, operations } from './mirror-markup.ts';
 import type { Told } from './mirror-markup.ts';
-import { MIRROR_CLONE } from './mirror-place.ts';
+import { MIRROR, MIRROR_CLONE } from './mirror-place.ts';
 
 /** The attribute of each member: 1 when it was answered, else 0. */
 export const LINK = 'mirror-link';
@@ -26,6 +26,18 @@ export const BOTH_HAVE_LOOKED = LOOK_EVERY + LOOK_TAKES;
 
 /** More than all that keeps services where they are: 1000 for each, and the 10000 by which DRBD's agent wants to stay primary. */
 const PREFERENCE = '100000';
+
+/**
+ * DRBD's agent scores an UpToDate disk at least 1000, and vetoes promotion by deleting its score. Pacemaker counts that as only -1,
+ * which the preference would override. Manual: ocf_linbit_drbd(7), adjust_master_score.
+ */
+const UP_TO_DATE = {
+  id: `${LINK}-up-to-date`,
+  attribute: `master-${MIRROR}`,
+  operation: 'gte',
+  value: '1000',
+  type: 'number',
+};
 
 /** Without a third one nobody can tell whose link is cut. */
 export function linkMarkup(ctx: ClusterContext): Told {
@@ -57,7 +69,10 @@ export function linkMarkup(ctx: ClusterContext): Told {
     ],
     constraints: [
       markup('rsc_location', { id: 'primary-with-link', rsc: MIRROR_CLONE }, [
-        markup('rule', { id: `${LINK}-rule`, role: 'Promoted', score: PREFERENCE }, [markup('expression', answered)]),
+        markup('rule', { id: `${LINK}-rule`, role: 'Promoted', score: PREFERENCE }, [
+          markup('expression', answered),
+          markup('expression', UP_TO_DATE),
+        ]),
       ]),
     ],
   };

@@ -1,5 +1,5 @@
 // A lost compute host is switched on while its instances are being started elsewhere: each must run on one of the two only.
-import { STATE_FILE } from '../../components/instance-ha/program.ts';
+import { STATE_FILE } from '../../components/instance-ha/settings.ts';
 import { HastackError } from '../../model/error.ts';
 import { sh } from '../../remote/shell.ts';
 import type { Drill, FaultContext } from '../drill.ts';

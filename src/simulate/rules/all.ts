@@ -31,13 +31,14 @@ export interface RulesInput {
   /** Rules of the components that this version deploys, by service. */
   readonly deployed: ReadonlyMap<string, readonly PlacedRule[]>;
   readonly silentServer: FailureRule['interruption'];
+  readonly fencingDelay: number;
 }
 
-export function clusterRules({ cluster, deployed, silentServer }: RulesInput): readonly PlacedRule[] {
+export function clusterRules({ cluster, deployed, silentServer, fencingDelay }: RulesInput): readonly PlacedRule[] {
   return Object.entries(cluster.services).flatMap(([service, options]) => {
     const listed = options['hosts'];
     const hosts = Array.isArray(listed) ? listed.map(String) : [];
-    const ctx = { cluster, service, hosts, options, silentServer };
+    const ctx = { cluster, service, hosts, options, silentServer, fencingDelay };
     const oneWaits = options['mode'] === 'active-standby';
     const standby = oneWaits && 'drbd' in cluster.services ? activeStandby(ctx) : undefined;
     const own = standby ?? (deployed.get(service) ?? []).map((placed) => (oneWaits ? servedByOne(placed) : placed));

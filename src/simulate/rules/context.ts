@@ -14,6 +14,8 @@ export interface RuleContext {
   readonly options: ServiceOptions;
   /** How long the balancers need to see that a server is silent, from their configuration. */
   readonly silentServer: FailureRule['interruption'];
+  /** Seconds of priority-fencing-delay, which only a pair without a third party has. */
+  readonly fencingDelay: number;
 }
 
 export type ServiceRules = (ctx: RuleContext) => readonly PlacedRule[];

@@ -76,7 +76,7 @@ export function singleUnderPacemaker(
 
 /** What a service costs that Pacemaker starts elsewhere: notice, fence, then the steps that bring it up. */
 function takeover(ctx: RuleContext, ...steps: readonly Term[]): FailureRule {
-  const gone = interruption(...lostHost(ctx), ...steps);
+  const gone = interruption(...lostHost(ctx), ...headStart(ctx), ...steps);
   const monitored = interruption(
     { name: 'the monitor sees it', seconds: seconds(0, 5, 30), source: 'op monitor interval (10 s), timeout' },
     ...steps,
@@ -95,6 +95,17 @@ function takeover(ctx: RuleContext, ...steps: readonly Term[]): FailureRule {
     },
     improve: ADD_FENCING,
   };
+}
+
+function headStart({ cluster, fencingDelay: delay }: RuleContext): readonly Term[] {
+  if (!('drbd' in cluster.services) || thirdParty(cluster) !== undefined) return [];
+  return [
+    {
+      name: 'without a quorum device, the secondary waits before it fences the primary',
+      seconds: seconds(delay, delay, delay),
+      source: 'priority-fencing-delay, a quarter of bmc.timeout',
+    },
+  ];
 }
 
 const TOKEN = 3;
@@ -180,7 +191,7 @@ export function drbd(ctx: RuleContext): readonly PlacedRule[] {
   const alone = interruption(...lostHost(ctx), {
     name: 'writes go on: DRBD learns that nobody can use the lost mirror',
     seconds: seconds(0, 1, 3),
-    source: 'drbd.conf fence-peer: crm-fence-peer.sh asks every 2 s',
+    source: 'drbd.conf fence-peer: the handler asks every second',
   });
   const apart = interruption(SILENT_MIRROR, {
     name: 'writes go on: Pacemaker lets nobody use the mirror that is cut off',

@@ -61,6 +61,16 @@ const bmc = z
     port: value.port.optional().describe('443 for redfish, 623 for ipmi unless given.'),
     user: z.string().min(1).max(64).optional().describe('BMC user. Set the password with `hastack state bmc`.'),
     system: value.label.optional().describe('Redfish system ID of this host; required if the BMC manages several.'),
+    timeout: z
+      .int()
+      .min(40)
+      .max(600)
+      .optional()
+      .describe('Seconds that the BMC may take to switch power during fencing; 120 unless given.'),
+    verifyIdentity: z
+      .boolean()
+      .optional()
+      .describe("false skips the comparison of the BMC's UUID and serial number with the host's."),
   })
   .meta({ title: 'a baseboard management controller', examples: ['{ kind: redfish, address: 10.10.9.21 }'] });
 

@@ -1,6 +1,8 @@
 <primitive id="fence-ctl1" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-ctl1-meta">
     <nvpair id="fence-ctl1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-ctl1-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-ctl1-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-ctl1-board">
     <nvpair id="fence-ctl1-board-ip" name="ip" value="10.10.9.11"/>
@@ -9,14 +11,23 @@
     <nvpair id="fence-ctl1-board-password_script" name="password_script" value="/etc/hastack/fencing/ctl1"/>
     <nvpair id="fence-ctl1-board-pcmk_host_list" name="pcmk_host_list" value="ctl1"/>
     <nvpair id="fence-ctl1-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-ctl1-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-ctl1-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-ctl1-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-ctl1-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-ctl1-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-ctl1-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="300s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-ctl1-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-ctl1-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
 <primitive id="fence-ctl2" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-ctl2-meta">
     <nvpair id="fence-ctl2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-ctl2-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-ctl2-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-ctl2-board">
     <nvpair id="fence-ctl2-board-ip" name="ip" value="10.10.9.12"/>
@@ -25,14 +36,23 @@
     <nvpair id="fence-ctl2-board-password_script" name="password_script" value="/etc/hastack/fencing/ctl2"/>
     <nvpair id="fence-ctl2-board-pcmk_host_list" name="pcmk_host_list" value="ctl2"/>
     <nvpair id="fence-ctl2-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-ctl2-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-ctl2-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-ctl2-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-ctl2-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-ctl2-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-ctl2-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="300s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-ctl2-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-ctl2-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
 <primitive id="fence-ctl3" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-ctl3-meta">
     <nvpair id="fence-ctl3-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-ctl3-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-ctl3-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-ctl3-board">
     <nvpair id="fence-ctl3-board-ip" name="ip" value="10.10.9.13"/>
@@ -41,14 +61,23 @@
     <nvpair id="fence-ctl3-board-password_script" name="password_script" value="/etc/hastack/fencing/ctl3"/>
     <nvpair id="fence-ctl3-board-pcmk_host_list" name="pcmk_host_list" value="ctl3"/>
     <nvpair id="fence-ctl3-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-ctl3-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-ctl3-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-ctl3-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-ctl3-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-ctl3-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-ctl3-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="300s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-ctl3-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-ctl3-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
 <primitive id="fence-cmp1" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-cmp1-meta">
     <nvpair id="fence-cmp1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-cmp1-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-cmp1-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-cmp1-board">
     <nvpair id="fence-cmp1-board-ip" name="ip" value="10.10.9.31"/>
@@ -58,14 +87,23 @@
     <nvpair id="fence-cmp1-board-pcmk_host_list" name="pcmk_host_list" value="cmp1"/>
     <nvpair id="fence-cmp1-board-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
     <nvpair id="fence-cmp1-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-cmp1-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-cmp1-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-cmp1-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-cmp1-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-cmp1-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-cmp1-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="180s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-cmp1-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-cmp1-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
 <primitive id="fence-cmp2" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-cmp2-meta">
     <nvpair id="fence-cmp2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-cmp2-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-cmp2-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-cmp2-board">
     <nvpair id="fence-cmp2-board-ip" name="ip" value="10.10.9.32"/>
@@ -75,35 +113,48 @@
     <nvpair id="fence-cmp2-board-pcmk_host_list" name="pcmk_host_list" value="cmp2"/>
     <nvpair id="fence-cmp2-board-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
     <nvpair id="fence-cmp2-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-cmp2-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-cmp2-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-cmp2-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-cmp2-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-cmp2-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-cmp2-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="180s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-cmp2-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-cmp2-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
 <primitive id="cmp1" class="ocf" provider="pacemaker" type="remote">
   <meta_attributes id="cmp1-meta">
     <nvpair id="cmp1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="cmp1-meta-failure-timeout" name="failure-timeout" value="30s"/>
   </meta_attributes>
   <instance_attributes id="cmp1-connection">
     <nvpair id="cmp1-connection-server" name="server" value="10.10.10.31"/>
-    <nvpair id="cmp1-connection-reconnect_interval" name="reconnect_interval" value="15s"/>
   </instance_attributes>
   <operations>
-    <op id="cmp1-start" name="start" interval="0s" timeout="15s"/>
-    <op id="cmp1-monitor" name="monitor" interval="5s" timeout="20s"/>
+    <op id="cmp1-monitor" name="monitor" interval="5s" timeout="20s" on-fail="restart"/>
+    <op id="cmp1-start" name="start" interval="0s" timeout="15s" on-fail="restart"/>
+    <op id="cmp1-stop" name="stop" interval="0s" timeout="15s" on-fail="restart"/>
+    <op id="cmp1-migrate_to" name="migrate_to" interval="0s" timeout="15s" on-fail="restart"/>
+    <op id="cmp1-migrate_from" name="migrate_from" interval="0s" timeout="15s" on-fail="restart"/>
   </operations>
 </primitive>
 <primitive id="cmp2" class="ocf" provider="pacemaker" type="remote">
   <meta_attributes id="cmp2-meta">
     <nvpair id="cmp2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="cmp2-meta-failure-timeout" name="failure-timeout" value="30s"/>
   </meta_attributes>
   <instance_attributes id="cmp2-connection">
     <nvpair id="cmp2-connection-server" name="server" value="10.10.10.32"/>
-    <nvpair id="cmp2-connection-reconnect_interval" name="reconnect_interval" value="15s"/>
   </instance_attributes>
   <operations>
-    <op id="cmp2-start" name="start" interval="0s" timeout="15s"/>
-    <op id="cmp2-monitor" name="monitor" interval="5s" timeout="20s"/>
+    <op id="cmp2-monitor" name="monitor" interval="5s" timeout="20s" on-fail="restart"/>
+    <op id="cmp2-start" name="start" interval="0s" timeout="15s" on-fail="restart"/>
+    <op id="cmp2-stop" name="stop" interval="0s" timeout="15s" on-fail="restart"/>
+    <op id="cmp2-migrate_to" name="migrate_to" interval="0s" timeout="15s" on-fail="restart"/>
+    <op id="cmp2-migrate_from" name="migrate_from" interval="0s" timeout="15s" on-fail="restart"/>
   </operations>
 </primitive>
 <clone id="mariadb-clone">
@@ -621,6 +672,24 @@
 <rsc_location id="hastack-fence-ctl3" rsc="fence-ctl3" node="ctl3" score="-INFINITY"/>
 <rsc_location id="hastack-fence-cmp1" rsc="fence-cmp1" node="cmp1" score="-INFINITY"/>
 <rsc_location id="hastack-fence-cmp2" rsc="fence-cmp2" node="cmp2" score="-INFINITY"/>
+<rsc_location id="hastack-reconnect-cmp1" rsc="cmp1">
+  <rule id="reconnect-cmp1-rule" score="100">
+    <expression id="reconnect-cmp1-monitor" attribute="fail-count-cmp1#monitor_5000" operation="not_defined"/>
+    <expression id="reconnect-cmp1-start" attribute="fail-count-cmp1#start_0" operation="not_defined"/>
+    <expression id="reconnect-cmp1-stop" attribute="fail-count-cmp1#stop_0" operation="not_defined"/>
+    <expression id="reconnect-cmp1-migrate_to" attribute="fail-count-cmp1#migrate_to_0" operation="not_defined"/>
+    <expression id="reconnect-cmp1-migrate_from" attribute="fail-count-cmp1#migrate_from_0" operation="not_defined"/>
+  </rule>
+</rsc_location>
+<rsc_location id="hastack-reconnect-cmp2" rsc="cmp2">
+  <rule id="reconnect-cmp2-rule" score="100">
+    <expression id="reconnect-cmp2-monitor" attribute="fail-count-cmp2#monitor_5000" operation="not_defined"/>
+    <expression id="reconnect-cmp2-start" attribute="fail-count-cmp2#start_0" operation="not_defined"/>
+    <expression id="reconnect-cmp2-stop" attribute="fail-count-cmp2#stop_0" operation="not_defined"/>
+    <expression id="reconnect-cmp2-migrate_to" attribute="fail-count-cmp2#migrate_to_0" operation="not_defined"/>
+    <expression id="reconnect-cmp2-migrate_from" attribute="fail-count-cmp2#migrate_from_0" operation="not_defined"/>
+  </rule>
+</rsc_location>
 <rsc_location id="hastack-services-ctl1" node="ctl1" score="0" resource-discovery="exclusive">
   <resource_set id="services-ctl1-set">
     <resource_ref id="mariadb-clone"/>

@@ -1,6 +1,8 @@
 <primitive id="fence-srv1" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-srv1-meta">
     <nvpair id="fence-srv1-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-srv1-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-srv1-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-srv1-board">
     <nvpair id="fence-srv1-board-ip" name="ip" value="10.10.9.11"/>
@@ -10,14 +12,23 @@
     <nvpair id="fence-srv1-board-pcmk_host_list" name="pcmk_host_list" value="srv1"/>
     <nvpair id="fence-srv1-board-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
     <nvpair id="fence-srv1-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-srv1-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-srv1-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-srv1-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-srv1-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-srv1-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-srv1-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="180s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-srv1-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-srv1-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
 <primitive id="fence-srv2" class="stonith" type="fence_redfish">
   <meta_attributes id="fence-srv2-meta">
     <nvpair id="fence-srv2-meta-resource-stickiness" name="resource-stickiness" value="1"/>
+    <nvpair id="fence-srv2-meta-migration-threshold" name="migration-threshold" value="1"/>
+    <nvpair id="fence-srv2-meta-failure-timeout" name="failure-timeout" value="120s"/>
   </meta_attributes>
   <instance_attributes id="fence-srv2-board">
     <nvpair id="fence-srv2-board-ip" name="ip" value="10.10.9.12"/>
@@ -27,8 +38,15 @@
     <nvpair id="fence-srv2-board-pcmk_host_list" name="pcmk_host_list" value="srv2"/>
     <nvpair id="fence-srv2-board-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
     <nvpair id="fence-srv2-board-ssl_insecure" name="ssl_insecure" value="1"/>
+    <nvpair id="fence-srv2-board-disable_timeout" name="disable_timeout" value="false"/>
+    <nvpair id="fence-srv2-board-power_timeout" name="power_timeout" value="60"/>
+    <nvpair id="fence-srv2-board-retry_on" name="retry_on" value="2"/>
+    <nvpair id="fence-srv2-board-pcmk_off_timeout" name="pcmk_off_timeout" value="180s"/>
+    <nvpair id="fence-srv2-board-pcmk_on_timeout" name="pcmk_on_timeout" value="180s"/>
+    <nvpair id="fence-srv2-board-pcmk_reboot_timeout" name="pcmk_reboot_timeout" value="180s"/>
   </instance_attributes>
   <operations>
+    <op id="fence-srv2-start" name="start" interval="0s" timeout="20s"/>
     <op id="fence-srv2-monitor" name="monitor" interval="120s" timeout="60s"/>
   </operations>
 </primitive>
@@ -80,6 +98,8 @@
 <primitive id="mirror-files" class="ocf" provider="heartbeat" type="Filesystem">
   <meta_attributes id="mirror-files-meta">
     <nvpair id="mirror-files-meta-resource-stickiness" name="resource-stickiness" value="1000"/>
+    <nvpair id="mirror-files-meta-migration-threshold" name="migration-threshold" value="3"/>
+    <nvpair id="mirror-files-meta-failure-timeout" name="failure-timeout" value="600s"/>
     <nvpair id="mirror-files-meta-priority" name="priority" value="10"/>
   </meta_attributes>
   <instance_attributes id="mirror-files-options">
@@ -670,6 +690,7 @@
 <rsc_location id="hastack-primary-with-link" rsc="mirror-clone">
   <rule id="mirror-link-rule" role="Promoted" score="100000">
     <expression id="mirror-link-answered" attribute="mirror-link" operation="gt" value="0" type="number"/>
+    <expression id="mirror-link-up-to-date" attribute="master-mirror" operation="gte" value="1000" type="number"/>
   </rule>
 </rsc_location>
 <rsc_colocation id="hastack-files-on-primary" rsc="mirror-files" with-rsc="mirror-clone" with-rsc-role="Promoted" score="INFINITY"/>
@@ -694,6 +715,12 @@
 <rsc_order id="hastack-mirror-ovn-ovsdb-server-nb-after-files" first="mirror-files" then="mirror-ovn-ovsdb-server-nb"/>
 <rsc_colocation id="hastack-mirror-ovn-ovsdb-server-sb-with-files" rsc="mirror-ovn-ovsdb-server-sb" with-rsc="mirror-files" score="INFINITY"/>
 <rsc_order id="hastack-mirror-ovn-ovsdb-server-sb-after-files" first="mirror-files" then="mirror-ovn-ovsdb-server-sb"/>
+<rsc_order id="hastack-mirror-mariadb-after-mirror-nfs-server-address" first="mirror-nfs-server-address" then="mirror-mariadb" kind="Optional" symmetrical="false"/>
+<rsc_order id="hastack-mirror-rabbitmq-server-after-mirror-nfs-server-address" first="mirror-nfs-server-address" then="mirror-rabbitmq-server" kind="Optional" symmetrical="false"/>
+<rsc_order id="hastack-mirror-glance-api-after-mirror-nfs-server-address" first="mirror-nfs-server-address" then="mirror-glance-api" kind="Optional" symmetrical="false"/>
+<rsc_order id="hastack-mirror-cinder-volume-after-mirror-nfs-server-address" first="mirror-nfs-server-address" then="mirror-cinder-volume" kind="Optional" symmetrical="false"/>
+<rsc_order id="hastack-mirror-ovn-ovsdb-server-nb-after-mirror-nfs-server-address" first="mirror-nfs-server-address" then="mirror-ovn-ovsdb-server-nb" kind="Optional" symmetrical="false"/>
+<rsc_order id="hastack-mirror-ovn-ovsdb-server-sb-after-mirror-nfs-server-address" first="mirror-nfs-server-address" then="mirror-ovn-ovsdb-server-sb" kind="Optional" symmetrical="false"/>
 <rsc_location id="hastack-services-srv1" node="srv1" score="0" resource-discovery="exclusive">
   <resource_set id="services-srv1-set">
     <resource_ref id="memcached-clone"/>

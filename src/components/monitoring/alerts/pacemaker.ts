@@ -1,5 +1,8 @@
 // Pacemaker, where it starts the services or fences hosts.
+import { UNCLEAN_ATTRIBUTE } from '../../pacemaker/cluster-state.ts';
 import type { Alerts } from './alert.ts';
+
+const UNCLEAN_REMOTES = `label_replace(ha_cluster_pacemaker_node_attributes{name=~"${UNCLEAN_ATTRIBUTE}.+"}, "node", "$1", "value", "(.*)")`;
 
 export const pacemaker: Alerts = (ctx) =>
   ctx.members('hacluster-exporter').length === 0
@@ -18,7 +21,7 @@ export const pacemaker: Alerts = (ctx) =>
         {
           name: 'HostUnclean',
           severity: 'critical',
-          expr: 'label_replace(max by (node) (ha_cluster_pacemaker_nodes{status="unclean"}), "host", "$1", "node", "(.*)") == 1',
+          expr: `label_replace(max by (node) (ha_cluster_pacemaker_nodes{status="unclean"} or ${UNCLEAN_REMOTES}), "host", "$1", "node", "(.*)") == 1`,
           lasts: '1m',
           summary: 'Pacemaker cannot fence {{ $labels.node }} (STONITH), which is UNCLEAN',
           users: 'Instances of this host stay off: they might run twice.',

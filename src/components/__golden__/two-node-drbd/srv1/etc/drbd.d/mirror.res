@@ -9,7 +9,7 @@ resource mirror {
     fencing resource-and-stonith;
     on-io-error detach;
     c-max-rate 875M;
-    c-min-rate 125M;
+    c-min-rate 10M;
     c-fill-target 1M;
   }
   net {
@@ -28,7 +28,7 @@ resource mirror {
   }
   handlers {
     fence-peer "/usr/local/lib/hastack/mirror/fence-peer";
-    unfence-peer "/usr/lib/drbd/crm-unfence-peer.sh";
+    unfence-peer "/usr/local/lib/hastack/mirror/fence-peer unfence";
   }
   on srv1 {
     address 10.10.10.11:7788;

@@ -1,0 +1,34 @@
+"""The agent's configuration file, which component.ts renders."""
+from dataclasses import dataclass
+from typing import Any
+
+
+@dataclass(frozen=True)
+class Host:
+    """A compute host that can be fenced."""
+
+    address: str
+    is_member: bool
+    watchdog: bool
+    # The fence agent, and the input that makes it report the power state.
+    agent: str
+    input: str
+
+
+@dataclass(frozen=True)
+class Settings:
+    name: str
+    at_once: int
+    rebuild: bool
+    hosts: dict[str, Host]
+    # Hosts with the same value see the same instance disks. Hosts with local disks are not listed.
+    disk_stores: dict[str, str]
+    # Nova's disabled_reason for a host whose gate is closed, and for one that may return.
+    evacuating: str
+    released: str
+    report: str
+
+    @classmethod
+    def parse(cls, data: dict[str, Any]) -> "Settings":
+        hosts = {name: Host(**host) for name, host in data["hosts"].items()}
+        return cls(hosts=hosts, **{key: value for key, value in data.items() if key != "hosts"})

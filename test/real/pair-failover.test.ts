@@ -1,0 +1,92 @@
+// Two guarantees of a DRBD pair: `maintenance` never takes down the only current replica, and an isolated primary acknowledges
+// no write that is later lost.
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { systemClock } from '../../src/lib/system-clock.ts';
+import type { Deployment } from './support/deployment.ts';
+import { MINUTES, until } from './support/lab-tools.ts';
+import {
+  SERVERS,
+  deployPair,
+  expectRows,
+  pairUp,
+  primaryOf,
+  redChecks,
+  standbyOf,
+  whileWriting,
+} from './support/pair.ts';
+
+const LONG = { timeout: 30 * MINUTES };
+const BMCS = { srv1: '10.10.9.11', srv2: '10.10.9.12' };
+/** Runs on the primary, like a guest: clients outside cannot reach an isolated server at all. */
+const WRITER = `import itertools, os, time
+records = os.open('/srv/mirror/records', os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
+acknowledged = open('/run/acknowledged', 'w')
+for number in itertools.count():
+    os.write(records, b'%d\\n' % number)
+    os.fsync(records)
+    print(number, file=acknowledged, flush=True)
+    time.sleep(0.2)`;
+
+let pair: Deployment;
+
+beforeAll(async () => {
+  pair = await pairUp();
+  await deployPair(pair);
+}, 45 * MINUTES);
+
+afterAll(async () => expect(await pair.remove()).toEqual([]), 3 * MINUTES);
+
+const healthy = async () => until('the pair is healthy', 900, async () => (await redChecks(pair)).length === 0);
+const lines = async (host: string, path: string) => (await pair.on(host, `cat ${path}`)).trim().split('\n');
+
+it('reboots the primary only after a resync has finished', LONG, async () => {
+  await healthy();
+  const [primary, standby] = [await primaryOf(pair), await standbyOf(pair)];
+  const bootId = async () => pair.on(primary, 'cat /proc/sys/kernel/random/boot_id');
+  const before = await bootId();
+  await pair.on(standby, 'drbdsetup disk-options 0 --c-max-rate=1M && drbdadm invalidate mirror');
+  const written = await whileWriting(pair, async () => {
+    const maintenance = pair.cli(['maintenance', '--lab', '--reboot', '--yes', '--json', primary]);
+    // Longer than maintenance waits for a resync that makes no progress.
+    await systemClock.sleep(4 * MINUTES);
+    expect(await pair.on(standby, 'drbdadm dstate mirror')).toBe('Inconsistent/UpToDate\n');
+    expect([await bootId(), await primaryOf(pair)]).toEqual([before, primary]);
+    await pair.on(standby, 'drbdadm adjust mirror');
+    const { code, stdout, stderr } = await maintenance;
+    expect(code, stdout + stderr).toBe(0);
+    expect(stdout).toContain(`${standby}: DRBD resync`);
+  });
+  expect(await bootId()).not.toBe(before);
+  await expectRows(pair, await primaryOf(pair), written);
+});
+
+it('loses no write that a primary acknowledged while it was cut off for five minutes', LONG, async () => {
+  await healthy();
+  const [primary, standby] = [await primaryOf(pair), await standbyOf(pair)];
+  const route = `blackhole ${primary === 'srv1' ? BMCS.srv1 : BMCS.srv2}/32`;
+  await pair.on(
+    primary,
+    `touch /run/acknowledged; cat >/run/writer.py <<'END'\n${WRITER}\nEND\nsystemd-run python3 /run/writer.py`,
+  );
+  await until('records are written', 60, async () => (await lines(primary, '/run/acknowledged')).length > 10);
+
+  // As when a rack switch fails, and the primary's BMC with it.
+  await Promise.all(SERVERS.map(async (host) => pair.on(host, `ip route add ${route}`)));
+  await pair.change('cut', primary, 'management');
+  await pair.change('cut', primary, 'data');
+  await systemClock.sleep(5 * MINUTES);
+  const acknowledged = await lines(primary, '/run/acknowledged');
+  expect(await pair.on(standby, 'drbdadm role mirror')).toBe('Secondary/Unknown\n');
+
+  await pair.change('power', 'off', primary);
+  await pair.recover('--without', primary);
+  await until('the standby serves', 300, async () =>
+    (await pair.on(standby, 'cat /proc/mounts')).includes(' /srv/mirror '),
+  );
+  expect((await lines(standby, '/srv/mirror/records')).slice(0, acknowledged.length)).toEqual(acknowledged);
+
+  await pair.on(standby, `ip route del ${route}`);
+  await pair.change('heal');
+  // A split brain would keep DRBD disconnected.
+  await healthy();
+});
