@@ -112,6 +112,12 @@ it("keeps Keystone's last cache in use on a busy survivor", () => {
   expect(fileOf('srv1', '/etc/systemd/system/memcached.service.d/hastack-priority.conf')).toContain('Nice=-10');
 });
 
+it('checks HAProxy at its priority, so that a busy server keeps its VIPs', () => {
+  expect(fileOf('srv1', '/etc/keepalived/keepalived.conf')).toContain(
+    'script "/usr/bin/nice -n -10 /usr/lib/hastack/check-haproxy"',
+  );
+});
+
 // A disk of 8 GiB holds a DRBD volume of 16776632 sectors.
 it.each([
   [8 * 1024 ** 3, 'steps'],

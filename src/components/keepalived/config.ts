@@ -8,6 +8,7 @@ import type { Vip } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { HastackError } from '../../model/error.ts';
 import { networksOfHolder } from '../../model/vip.ts';
+import { beforeOtherWork } from '../shared/mirror.ts';
 import { VIP_CHECK } from '../shared/vip-check.ts';
 
 /** Seconds. Takeover after 3 adverts and a skew of at most one. Measured with 0.2: 0.42 to 0.60 s. */
@@ -56,16 +57,18 @@ export function keepalivedNodes(ctx: HostContext): readonly KeepalivedNode[] {
         line('vrrp_garp_master_refresh', 1),
       ],
     ),
-    ...new Map(vips.map((vip) => [vip.service, checkScript(vip)])).values(),
+    ...new Map(vips.map((vip) => [vip.service, checkScript(ctx, vip)])).values(),
     ...vips.map((vip) => instance(ctx, vip)),
   ];
 }
 
-function checkScript(vip: Vip): KeepalivedNode {
+function checkScript(ctx: HostContext, vip: Vip): KeepalivedNode {
+  // Keepalived starts scripts at nice 0, whatever its own priority.
+  const { Nice: nice } = beforeOtherWork(ctx.cluster);
   return block(
     ['vrrp_script', vip.service ?? 'haproxy'],
     [
-      line('script', checkPath(vip)),
+      line('script', nice === undefined ? checkPath(vip) : `/usr/bin/nice -n ${nice} ${checkPath(vip)}`),
       line('interval', VIP_CHECK.interval),
       line('timeout', VIP_CHECK.timeout),
       line('fall', VIP_CHECK.fall),
