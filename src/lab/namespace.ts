@@ -40,13 +40,24 @@ export interface Link {
   readonly name: string;
   readonly up: boolean;
   readonly bridge: string | undefined;
+  readonly isTap: boolean;
 }
 
 export async function links(names: LabNames): Promise<readonly Link[]> {
-  const output = await tryCommand(inLab(names, ['ip', '-json', 'link', 'show']));
+  const output = await tryCommand(inLab(names, ['ip', '-json', '-details', 'link', 'show']));
   if (output.code !== 0) return [];
-  const parsed = JSON.parse(output.stdout) as readonly { ifname: string; flags: readonly string[]; master?: string }[];
-  return parsed.map((each) => ({ name: each.ifname, up: each.flags.includes('UP'), bridge: each.master }));
+  const parsed = JSON.parse(output.stdout) as readonly {
+    ifname: string;
+    flags: readonly string[];
+    master?: string;
+    linkinfo?: { info_kind?: string };
+  }[];
+  return parsed.map((each) => ({
+    name: each.ifname,
+    up: each.flags.includes('UP'),
+    bridge: each.master,
+    isTap: each.linkinfo?.info_kind === 'tun',
+  }));
 }
 
 /** Many `ip` commands in one go: fast, and close together in time. */

@@ -1,4 +1,4 @@
-// The nftables text of a lab's partitions and losses: one table of the bridge family, replaced as a whole and
+// The nftables text of a lab's cuts, partitions and losses: one table of the bridge family, replaced as a whole and
 // atomically. forward: between twins; input and output: between twins and the operator. Pure.
 // Manual: nft(8), bridge family; `numgen random`.
 import { detourLinks, detours } from './delay.ts';
@@ -45,17 +45,21 @@ function rulesOf(fault: Fault, wires: Wires): readonly Rule[] {
     const family = fault.address.includes(':') ? 'ip6' : 'ip';
     return [{ chain: 'input', text: `${family} daddr ${fault.address} tcp dport ${fault.port} drop` }];
   }
+  if (fault.kind === 'cut') return linkRules(nicOf(wires.topology, fault.host, fault.network), 'drop');
   if (fault.kind === 'loss' && fault.percent > 0) {
-    const { link } = nicOf(wires.topology, fault.host, fault.network);
     const lossy = `numgen random mod 10000 < ${Math.round(fault.percent * 100)} drop`;
-    return [
-      { chain: 'forward', text: `iifname "${link}" ${lossy}` },
-      { chain: 'forward', text: `oifname "${link}" ${lossy}` },
-      { chain: 'input', text: `iifname "${link}" ${lossy}` },
-      { chain: 'output', text: `oifname "${link}" ${lossy}` },
-    ];
+    return linkRules(nicOf(wires.topology, fault.host, fault.network), lossy);
   }
-  return []; // a cut is a link that is down; see delay.ts for what comes late
+  return []; // see delay.ts for delays
+}
+
+function linkRules({ link }: Nic, statement: string): readonly Rule[] {
+  return [
+    { chain: 'forward', text: `iifname "${link}" ${statement}` },
+    { chain: 'forward', text: `oifname "${link}" ${statement}` },
+    { chain: 'input', text: `iifname "${link}" ${statement}` },
+    { chain: 'output', text: `oifname "${link}" ${statement}` },
+  ];
 }
 
 function dropRules(

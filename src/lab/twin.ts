@@ -167,7 +167,8 @@ export async function plugIn(lab: Lab): Promise<void> {
     const link = present.get(nic.link);
     const bridge = plugs.get(nic.link);
     if (link === undefined || bridge === undefined) return [];
-    const up = !cut.has(nic.link);
+    // User-Mode Linux stops sending for good after a write to a tap that is down, so only nftables cuts a tap.
+    const up = link.isTap || !cut.has(nic.link);
     return [
       ...(link.bridge === bridge ? [] : [`link set dev ${nic.link} mtu ${nic.mtu} master ${bridge}`]),
       ...(link.up === up ? [] : [`link set dev ${nic.link} ${up ? 'up' : 'down'}`]),
