@@ -52,7 +52,8 @@ describe('a twin with a kernel of its own', () => {
     async () => {
       await cut(lab, { host: 'ctl1', network: 'management' });
       expect(await pings(lab, 'ctl2', '10.86.0.11')).toBe(false);
-      expect(await inside('echo here')).toBe('here');
+      // It must also survive sending into the cut link.
+      expect(await inside('ping -q -c 2 -W 1 10.86.0.12 >/dev/null || echo lost')).toBe('lost');
       await healFaults(lab);
       expect(await pings(lab, 'ctl2', '10.86.0.11')).toBe(true);
     },
