@@ -21,7 +21,11 @@ const drops = (text: string): readonly string[] =>
 describe('the nftables text of faults', () => {
   it('only removes the table when there is no fault', () => {
     expect(rules()).toBe('table bridge hastack_faults {}\ndelete table bridge hastack_faults\n');
-    expect(rules({ kind: 'cut', host: 'ctl1', network: 'data' })).toBe(rules());
+  });
+
+  it('drops every frame of a cut link, from and to twins and the operator', () => {
+    const bothWays = ['iifname "ctl1.bond0" drop', 'oifname "ctl1.bond0" drop'];
+    expect(drops(rules({ kind: 'cut', host: 'ctl1', network: 'data' }))).toEqual([...bothWays, ...bothWays]);
   });
 
   it('drops what twins send to a dead BMC, and nothing else', () => {
