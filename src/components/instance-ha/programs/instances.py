@@ -208,7 +208,8 @@ class Instances:
         if job and job.step != Step.WAITING:
             if jobs.holds_slot(job, self.system.time()):
                 return ""
-            return "its evacuation may be queued for " + ", ".join(jobs.possible_recipients(job, self.targets))
+            recipients = ", ".join(jobs.possible_recipients(job, self.targets))
+            return f"its evacuation may be queued for {recipients}" if recipients else "its evacuation is overdue"
         if job and job.restarts >= RESTARTS and job.failure:
             return job.failure
         return obstacle if is_waiting else self.why_unprotected(server) or (job.failure if job else "")
