@@ -9,7 +9,7 @@ import { clockResources } from './clock.ts';
 import { hostsFile } from './hosts-file.ts';
 import { journal, kernelSettings, limits } from './kernel.ts';
 import { oomProtection } from './oom.ts';
-import { sslErrorQueueFix } from './ssl-error-queue.ts';
+import { pythonFixes } from './python-fixes.ts';
 
 export default component({
   id: 'base',
@@ -34,7 +34,7 @@ function baseResources(ctx: HostContext): readonly Resource[] {
     ...kernelSettings(ctx),
     limits(ctx),
     ...oomProtection(ctx),
-    ...sslErrorQueueFix(),
+    ...pythonFixes(),
     ...journal(ctx),
     ...clockResources(ctx),
   ];
