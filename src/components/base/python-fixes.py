@@ -52,12 +52,12 @@ def fix_kombu(module: ModuleType) -> None:
     connect = module.Connection._ensure_connection
 
     def wrapper(connection: Any, *args: object, **kwargs: object) -> object:
-        broker = connection.host
+        broker = connection.hostname
         try:
             return connect(connection, *args, **kwargs)
         except Exception:
             # A fixed Kombu has switched already.
-            if connection.host == broker:
+            if connection.hostname == broker:
                 connection.maybe_switch_next()
             raise
 

@@ -29,8 +29,9 @@ ALERT, BUSY, IDLE = 1, 2, 20
 # Missed pings after which a host's silence is no longer news.
 ALERT_PINGS = 120
 SURVEY_EVERY = 60
-# Seconds for which a fenced controller stays off while Nova does not answer.
-WITHOUT_NOVA_DEADLINE = 600
+# Seconds for which a fenced controller stays off while Nova does not answer. Galera may be waiting for it, but a
+# power-on ends the evacuation, so this must outlast the slowest failover: two minutes on a DRBD pair.
+WITHOUT_NOVA_DEADLINE = 180
 
 
 class Agent:

@@ -19,6 +19,8 @@ RECORD_PREFIX = "evacuation-"
 NO_MATCH = 105
 # Each controller dates a fencing by its own clock. No host returns and is fenced again within this many seconds.
 CLOCK_TOLERANCE = 10
+# Seconds for which a fenced host may still be listed as a member: Corosync's token and consensus timeouts, with margin.
+MEMBERSHIP_LAG = 30
 
 
 class Superseded(Exception):
@@ -94,7 +96,7 @@ class Cluster:
         for host in sorted(self.members - self.acknowledged - fenced):
             # In this order: the other one would acknowledge a fencing that happens in between.
             last = self.last_fencing(host)
-            if host in self.absent_members():
+            if host in self.absent_members() or self.system.time() - fencing_time(last.id) < MEMBERSHIP_LAG:
                 continue
             if self.is_new(host, last):
                 self.output("crm_attribute", "--node", host, "--name", FENCING_SEEN, "--update", last.id)

@@ -91,6 +91,15 @@ class Hosts(Scenario):
             self.world.wait(100)
             self.assertEqual(self.logged("-> lost"), 1)
 
+    def test_next_leader_does_not_mistake_a_lingering_membership_for_a_return(self) -> None:
+        self.start(converged=True)
+        with mock.patch.object(self.pacemaker, "tick"):
+            self.pacemaker.fence(self.a)
+            self.pacemaker.nodes["a"].is_online, self.pacemaker.leader, self.a.has_bmc = True, "b", False
+            self.world.wait(22)
+        self.pacemaker.nodes["a"].is_online, self.a.has_bmc = False, True
+        self.until(self.is_evacuated)
+
     def test_early_fencing_needs_off_from_the_bmc(self) -> None:
         for fault, count in (("power", 1), ("link", 0), ("maintenance", 0), ("outage", 0)):
             self.start()
@@ -166,7 +175,7 @@ class Hosts(Scenario):
         self.start(converged=True)
         self.cloud.api.is_down = True
         self.world.power_off(self.a)
-        self.until(lambda: self.a.is_on, 750)
+        self.until(lambda: self.a.is_on, 280)
 
     def test_gate_stays_closed_while_nova_cannot_tell(self) -> None:
         self.start()

@@ -1,0 +1,57 @@
+// An OpenStack service must leave a RabbitMQ node that accepts connections but does not answer. On deployed twins:
+//   HASTACK_TWINS=examples/three-controllers.yaml npx vitest run --project real test/real/rabbitmq-clients.test.ts
+import { randomUUID } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { RABBIT } from '../../src/components/oslo/messaging.ts';
+import { consoleRun } from '../../src/lab/console.ts';
+import { sh } from '../../src/remote/shell.ts';
+import { MINUTES, say, until } from './support/lab-tools.ts';
+import { SPEC, TWINS, healthy, on } from './support/running-twins.ts';
+import { labOf } from './support/stock-client.ts';
+
+const log = async (name: string) => on('ctl1', `cat /run/${name}.log`);
+
+it.skipIf(TWINS === undefined)('a consumer leaves a frozen broker', { timeout: 10 * MINUTES }, async () => {
+  await healthy();
+  onTestFinished(async () => {
+    await on('ctl3', 'systemctl kill -s CONT rabbitmq-server');
+    await healthy();
+    await on('ctl1', 'rabbitmqctl delete_vhost listener; rabbitmqctl delete_user listener');
+  }, 5 * MINUTES);
+  await startListeners();
+  await on('ctl3', 'systemctl kill -s STOP rabbitmq-server');
+  const frozen = Date.now();
+  await until('the consumer has reconnected', 45, async () => (await log('fixed')).includes('Reconnected'));
+  say(`reconnected after ${Date.now() - frozen} ms`);
+  // The negative control. When it fails, Debian's Kombu no longer needs the workaround.
+  await sleep(30_000);
+  expect(await log('stock')).toContain('is unreachable');
+  expect(await log('stock')).not.toContain('Reconnected');
+});
+
+/** Both connect to ctl3. `python3 -S` skips .pth files, and with them the workaround. */
+async function startListeners(): Promise<void> {
+  const password = randomUUID();
+  const brokers = [13, 11, 12].map((host) => `listener:${password}@10.10.10.${host}:5671`);
+  const config = [
+    `[DEFAULT]\ntransport_url = rabbit://${brokers.join(',')}/listener`,
+    '[oslo_concurrency]\nlock_path = /run',
+    '[oslo_messaging_rabbit]',
+    ...Object.entries(RABBIT).map(([key, value]) => `${key} = ${String(value)}`),
+  ].join('\n');
+  const program = await readFile(new URL('support/rpc-listener.py', import.meta.url), 'utf8');
+  const script = sh`set -e
+umask 077
+printf %s ${config} > /run/rpc-listener.conf
+printf %s ${program} > /run/rpc-listener.py
+rabbitmqctl add_vhost listener < /dev/null
+echo ${password} | rabbitmqctl add_user listener
+rabbitmqctl set_permissions -p listener listener '.*' '.*' '.*' < /dev/null
+systemd-run -p Type=exec -p StandardError=truncate:/run/fixed.log python3 /run/rpc-listener.py
+systemd-run -p Type=exec -p StandardError=truncate:/run/stock.log -E PYTHONPATH=/usr/lib/python3/dist-packages python3 -S /run/rpc-listener.py`;
+  expect(await consoleRun(await labOf(SPEC), 'ctl1', script)).toMatchObject({ code: 0 });
+  for (const name of ['fixed', 'stock'])
+    await until(`${name} listens`, 40, async () => (await log(name)).includes('listening'));
+}
