@@ -11,6 +11,7 @@ import { MINUTES, say, until } from './support/lab-tools.ts';
 import { SPEC, TWINS, healthy, on } from './support/running-twins.ts';
 import { labOf } from './support/stock-client.ts';
 
+const MOVED = /Reconnected to AMQP server on 10.10.10.1[12]/;
 const log = async (name: string) => on('ctl1', `cat /run/${name}.log`);
 
 it.skipIf(TWINS === undefined)('a consumer leaves a frozen broker', { timeout: 10 * MINUTES }, async () => {
@@ -23,12 +24,13 @@ it.skipIf(TWINS === undefined)('a consumer leaves a frozen broker', { timeout: 1
   await startListeners();
   await on('ctl3', 'systemctl kill -s STOP rabbitmq-server');
   const frozen = Date.now();
-  await until('the consumer has reconnected', 45, async () => (await log('fixed')).includes('Reconnected'));
+  // The kernel of a frozen broker acknowledges packets, so the client takes 45 s to give up its connection.
+  await on('ctl1', `timeout 70 sh -c 'until grep -q "${MOVED.source}" /run/fixed.log; do sleep 1; done'`);
   say(`reconnected after ${Date.now() - frozen} ms`);
   // The negative control. When it fails, Debian's Kombu no longer needs the workaround.
   await sleep(30_000);
   expect(await log('stock')).toContain('is unreachable');
-  expect(await log('stock')).not.toContain('Reconnected');
+  expect(await log('stock')).not.toMatch(MOVED);
 });
 
 /** Both connect to ctl3. `python3 -S` skips .pth files, and with them the workaround. */
