@@ -199,7 +199,7 @@ enable_prometheus: yes
   expect(text).toMatch(/^ {2}n1: .*# edit: the addresses, { management: \.\.\., internal: \.\.\. }$/m);
   expect(text).toContain('edit: copy ceph.conf and the keyrings there, from ');
   expect(out).toMatch(/enable_masakari: instance-ha: true below services/);
-  expect(out).toMatch(/enable_prometheus: monitoring below services/);
+  expect(cluster?.services).toHaveProperty('monitoring');
 });
 
 it('takes over the Ceph that Kolla-Ansible was given, with its files, users and pools', async () => {

@@ -1,11 +1,10 @@
 // hastack init --from-packstack, --from-kolla: a spec from the files of another deployer, with what to put in oneself, what
 // has no counterpart, and what was a fault there by the rules of the audit.
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { HastackError, formatPosition } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
 import type { SourceFile } from '../sources/source-file.ts';
 import type { FoundCloud, Lost } from '../spec/import/found.ts';
-import type { CustomConfig } from '../spec/import/kolla-ceph.ts';
 
 export interface ImportFlags {
   readonly fromPackstack?: string;
@@ -29,6 +28,7 @@ export async function importedSpec(flags: ImportFlags, cwd: string): Promise<Imp
     if (inventory !== undefined) throw misused('--inventory has no effect without --from-kolla', 'add --from-kolla');
     return undefined;
   }
+  const { kollaFiles, readNamed } = await import('./init-import-files.ts');
   if (fromPackstack !== undefined) {
     if (fromKolla !== undefined || inventory !== undefined)
       throw misused('--from-packstack takes one file', 'leave --from-kolla and --inventory out');
@@ -42,32 +42,14 @@ export async function importedSpec(flags: ImportFlags, cwd: string): Promise<Imp
       'add --inventory FILE, as for `kolla-ansible -i FILE`',
     );
   const [globals, hosts] = [await readNamed(fromKolla, cwd), await readNamed(inventory, cwd)];
-  const { customConfigOf, readKolla } = await import('../spec/import/kolla.ts');
-  const beside = join(dirname(fromKolla), 'config');
+  const { readKolla } = await import('../spec/import/kolla.ts');
   const spec = output === undefined || output === '-' ? cwd : dirname(resolve(cwd, output));
-  const config =
-    (await customConfig(customConfigOf(globals) ?? beside, cwd, spec)) ?? (await customConfig(beside, cwd, spec));
-  const found = readKolla(globals, hosts, config ?? { folder: beside, paths: new Map(), texts: new Map() });
-  return imported(found, { ...globals, location: '/etc/kolla/globals.yml' });
-}
-
-/** Undefined: there is no such folder here. */
-async function customConfig(folder: string, cwd: string, spec: string): Promise<CustomConfig | undefined> {
-  const { readPaths } = await import('../sources/read-paths.ts');
-  const found = await readPaths([folder], cwd).catch(() => undefined);
-  if (found === undefined) return undefined;
-  const { files, links, skipped } = found;
-  const inside = (path: string): string => relative(folder, path);
-  // Paths in a spec are relative to it; what is elsewhere keeps its own.
-  const named = (path: string): string => {
-    const short = relative(spec, resolve(cwd, path));
-    return short.startsWith('..') ? resolve(cwd, path) : short;
-  };
-  return {
-    folder,
-    paths: new Map([...files, ...links, ...skipped].map(({ path }) => [inside(path), named(path)])),
-    texts: new Map(files.map(({ path, text }) => [inside(path), text])),
-  };
+  const files = await kollaFiles(globals, hosts, { cwd, spec });
+  const found = readKolla(files);
+  return imported(
+    { ...found, lost: [...files.unread, ...found.lost] },
+    { ...globals, location: '/etc/kolla/globals.yml' },
+  );
 }
 
 async function imported(found: FoundCloud, file: SourceFile): Promise<Imported> {
@@ -92,21 +74,6 @@ async function imported(found: FoundCloud, file: SourceFile): Promise<Imported> 
   };
 }
 
-/** In whatever encoding it is, with whatever ends its lines, and copied from pages: keys and values that count are plain letters. */
-async function readNamed(path: string, cwd: string): Promise<SourceFile> {
-  const { readPaths } = await import('../sources/read-paths.ts');
-  const { files, skipped } = await readPaths([path], cwd);
-  const [file] = files;
-  if (file !== undefined && files.length === 1) {
-    const text = file.text
-      .replace(/^\uFEFF/, '')
-      .replaceAll(/\r\n?/g, '\n')
-      .replaceAll('\u00A0', ' ');
-    return { ...file, text };
-  }
-  throw misused(`${path} cannot be taken over: ${skipped[0]?.why ?? 'it is not one file'}`, 'name the file itself');
-}
-
 function misused(message: string, hint: string): HastackError {
   return new HastackError({ code: 'usage', message, hint });
 }
@@ -123,7 +90,7 @@ export function importedText({ edits, withoutCounterpart, faults, from }: Import
       ),
     ),
     list(
-      'Without a counterpart here:',
+      'Changed or not imported:',
       withoutCounterpart.map(({ at, message }) => `${formatPosition(at)}: ${message}`),
     ),
     list(

@@ -130,8 +130,10 @@ async function takenOver(flags: InitFlags, cwd: string): Promise<Imported | unde
 
 async function writeImported({ flags, world }: Call<InitFlags>, file: string, taken: Imported): Promise<void> {
   const { text, ...about } = taken;
+  const { importedText } = await import('./init-import.ts');
   if (file === '-') {
     world.stdout.write(flags.json ? `${JSON.stringify(taken)}\n` : text);
+    if (!flags.json) world.stderr.write(asTyped(importedText(taken, '<stdout>'), world.env));
     return;
   }
   await world.files.write(file, text, { exclusive: true });
@@ -139,7 +141,6 @@ async function writeImported({ flags, world }: Call<InitFlags>, file: string, ta
     world.stdout.write(`${JSON.stringify({ file, ...about })}\n`);
     return;
   }
-  const { importedText } = await import('./init-import.ts');
   const next = `next: \`hastack check ${quote(file)}\`\n`;
   world.stdout.write(asTyped(`wrote ${file}\n${importedText(taken, file)}${next}`, world.env));
 }

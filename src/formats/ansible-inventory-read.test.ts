@@ -12,7 +12,7 @@ control
 card = "eno 1"
 ansible_user=above
 [control:vars]
-card = eno2
+card = eno2  # a comment
 [all:vars]
 card=eno9
 zone=z

@@ -7,6 +7,8 @@ import type { Role } from '../../model/cluster.ts';
 export interface Said<T = string> {
   readonly value: T;
   readonly from: string;
+  /** What the user has to supply or confirm. */
+  readonly edit?: string;
 }
 
 export interface FoundHost {
@@ -32,9 +34,11 @@ export interface FoundProvider {
 }
 
 export interface FoundVip {
-  readonly address?: Said;
-  readonly dnsName?: Said;
-  readonly card?: string;
+  readonly address?: Said | undefined;
+  /** Without an address: another one in its subnet. */
+  readonly near?: Said | undefined;
+  readonly dnsName?: Said | undefined;
+  readonly card?: string | undefined;
 }
 
 /** What a spec has no word for, or what this version does not do. */

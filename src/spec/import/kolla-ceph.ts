@@ -31,26 +31,36 @@ const KEPT: readonly Kept[] = [
   { client: 'nova', pool: 'vms', stem: 'ceph_nova', folders: ['nova'] },
 ];
 
-/** Undefined: nothing is kept in a Ceph, or in one that Kolla made itself. */
+/** The switch that asks for it. Undefined: nothing is kept in a Ceph, or in one that Kolla made itself. */
+export function externalCeph(settings: Settings): string | undefined {
+  const switches = ['cinder_backend_ceph', 'glance_backend_ceph', 'nova_backend_ceph', 'external_ceph'];
+  return settings.isOn('enable_ceph') ? undefined : switches.find((key) => settings.isOn(key));
+}
+
 export function keptCeph(
   settings: Settings,
   config: CustomConfig,
-): { readonly said: Said; readonly lost: readonly Lost[] } | undefined {
-  const from = ['cinder_backend_ceph', 'glance_backend_ceph', 'nova_backend_ceph', 'external_ceph'].find((key) =>
-    settings.isOn(key, false),
-  );
-  if (from === undefined || settings.isOn('enable_ceph', false)) return undefined;
-  const cluster = settings.of(undefined, 'ceph_cluster') ?? 'ceph';
+): { readonly said: Said; readonly lost: readonly Lost[]; readonly files: readonly string[] } | undefined {
+  const from = externalCeph(settings);
+  if (from === undefined) return undefined;
+  settings.takeSwitch('external_ceph');
+  const cluster = settings.take('ceph_cluster')?.value ?? 'ceph';
   const folders = [...new Set(KEPT.flatMap((each) => each.folders)), ''];
   const confs = folders.map((folder) => below(folder, `${cluster}.conf`)).filter((path) => config.paths.has(path));
+  const files = [...confs];
   const keyrings = KEPT.flatMap((each) => {
     const path = keyringNames(settings, each, cluster)
       .flatMap((name) => each.folders.map((folder) => below(folder, name)))
       .find((candidate) => config.paths.has(candidate));
-    return path === undefined ? [] : [`${each.client}: ${asText(config.paths.get(path) ?? path)}`];
+    if (path === undefined) return [];
+    files.push(path);
+    for (const key of [`${each.stem}_user`, `${each.stem}_keyring`]) {
+      if (path.includes(settings.of(undefined, key) ?? '')) settings.take(key);
+    }
+    return [`${each.client}: ${asText(config.paths.get(path) ?? path)}`];
   });
   const pools = KEPT.flatMap(({ pool, stem }) => {
-    const name = settings.of(undefined, `${stem}_pool_name`) ?? pool;
+    const name = settings.take(`${stem}_pool_name`)?.value ?? pool;
     return name === pool ? [] : [`${pool}: ${asText(name)}`];
   });
   const [conf] = confs;
@@ -65,6 +75,7 @@ export function keptCeph(
       value: `ceph:\n    existing:${conf === undefined ? `   ${missing}` : ''}${parts.map((part) => `\n      ${part}`).join('')}`,
       from: `${from}: the Ceph that you have`,
     },
+    files,
     lost: otherCephs(confs, config),
   };
 }

@@ -17,7 +17,12 @@ export interface KeptOptions {
   readonly lost: readonly Lost[];
 }
 
-export function keptOptions(settings: Settings, { folder, texts }: CustomConfig): KeptOptions {
+/** `imported`: files of the folder that the spec already accounts for. */
+export function keptOptions(
+  settings: Settings,
+  { folder, paths, texts }: CustomConfig,
+  imported: readonly string[],
+): KeptOptions {
   const files = new Map(
     [...texts]
       .filter(([name]) => /\.(?:conf|ini|cnf)$/.test(name) && !/(?:^|\/)ceph[^/]*$/.test(name))
@@ -27,7 +32,7 @@ export function keptOptions(settings: Settings, { folder, texts }: CustomConfig)
     ({ section, key, value }) => section === 'DEFAULT' && RATIO.test(key) && /^\d+(?:\.\d+)?$/.test(value),
   );
   const counting = [...new Map(ratios.map(({ key, value }) => [key, `${key}: ${value}`])).values()];
-  const mode = settings.said('nova_libvirt_cpu_mode');
+  const mode = settings.take('nova_libvirt_cpu_mode');
   const sections = [
     ...(counting.length === 0 ? [] : [`DEFAULT: { ${counting.join(', ')} }`]),
     ...(mode === undefined ? [] : [`libvirt: { cpu_mode: ${JSON.stringify(mode.value)} }`]),
@@ -38,7 +43,13 @@ export function keptOptions(settings: Settings, { folder, texts }: CustomConfig)
     const keys = [...new Set(left.map(({ key }) => key))].join(', ');
     return left.slice(0, 1).map(({ at }) => ({ at, message: `write below config what you still need of: ${keys}` }));
   });
-  return { lines: sections.length === 0 ? [] : [{ value: `nova.conf: { ${sections.join(', ')} }`, from }], lost };
+  const unread = [...paths.keys()]
+    .filter((name) => !imported.includes(name) && (files.get(name) ?? []).length === 0)
+    .map((name) => ({ at: { file: join(folder, name) }, message: 'this file is not imported' }));
+  return {
+    lines: sections.length === 0 ? [] : [{ value: `nova.conf: { ${sections.join(', ')} }`, from }],
+    lost: [...lost, ...unread],
+  };
 }
 
 function optionsIn(text: string, file: string) {

@@ -1,14 +1,14 @@
 // The spec of a cloud that was found in the files of another deployer. Behind each line stands the key that it comes
 // from; what the files do not say is marked, with an example that `check` accepts. Only addresses of hosts are never made
 // up: something else could answer there.
-import { plainName } from '../../lib/plain-name.ts';
 import { formatAddress, formatCidr, isUsableHost, parseAddress, parseCidr } from '../../lib/cidr.ts';
 import type { Address } from '../../lib/cidr.ts';
 import type { Role } from '../../model/cluster.ts';
 import { contains, nthAddress } from '../addresses.ts';
 import { document } from '../presets/text.ts';
 import { word } from '../wizard/text.ts';
-import type { FoundCloud, FoundHost, FoundVip, Said } from './found.ts';
+import type { FoundCloud, FoundVip, Said } from './found.ts';
+import { hostNames } from './host-names.ts';
 
 /** Marks what the user has to look at. */
 const EDIT = '# edit: ';
@@ -21,6 +21,7 @@ export function foundText(found: FoundCloud, file: string): string {
 cluster: cloud                    ${EDIT}the name
 release: epoxy                    # OpenStack 2025.1 on Debian 13 (trixie)`,
     section('networks', networkLines(found, site)),
+    ...usesLines(found, site),
     `# Addresses of the cloud that no server has for itself.\n${section('vips', vipLines(found, site))}`,
     section('hosts', hostLines(found, site)),
     ...optional('services', found.services),
@@ -55,7 +56,7 @@ function siteOf({ card, hosts, publicVip, internalVip }: FoundCloud): Site {
 /** Most networks are a /24; a larger one where the addresses need it. */
 const USUAL_PREFIX: Readonly<Record<Address['family'], number>> = { 4: 24, 6: 64 };
 
-function networkAround(addresses: readonly string[]): string {
+export function networkAround(addresses: readonly string[]): string {
   const parsed = addresses.flatMap((text) => parseAddress(text) ?? []);
   const [first] = parsed;
   if (first === undefined) return '10.10.1.0/24';
@@ -67,20 +68,15 @@ function networkAround(addresses: readonly string[]): string {
   return '10.10.1.0/24';
 }
 
-interface Line extends Said {
-  /** What of it only the user knows. */
-  readonly edit?: string;
-}
-
-function section(name: string, lines: readonly Line[]): string {
+function section(name: string, lines: readonly Said[]): string {
   return [`${name}:`, ...lines.map((line) => `  ${commented(line)}`)].join('\n');
 }
 
-function optional(name: string, lines: readonly Line[]): readonly string[] {
+function optional(name: string, lines: readonly Said[]): readonly string[] {
   return lines.length === 0 ? [] : [section(name, lines)];
 }
 
-function commented({ value, from, edit }: Line): string {
+function commented({ value, from, edit }: Said): string {
   const notes = [from === '' ? '' : `# ${from}`, edit === undefined ? '' : `${EDIT}${edit}`];
   return [value, ...notes.filter((note) => note !== '')].join('   ');
 }
@@ -88,7 +84,7 @@ function commented({ value, from, edit }: Line): string {
 /** For documentation: nobody has these. */
 const EXAMPLE_NETWORKS = ['203.0.113.0/24', '198.51.100.0/24', '192.0.2.0/24'];
 
-function networkLines(found: FoundCloud, { management }: Site): readonly Line[] {
+function networkLines(found: FoundCloud, { management }: Site): readonly Said[] {
   const { card, providers, apart, hosts } = found;
   const known = hosts.some(({ address }) => address !== undefined);
   const vips = vipNetworks(found, management);
@@ -98,18 +94,20 @@ function networkLines(found: FoundCloud, { management }: Site): readonly Line[] 
       from: card?.from ?? '',
       edit: `${known ? 'the size of the network' : 'the network'}${card === undefined ? ', and its card' : ''}`,
     },
-    ...vips.map(({ name, address, card: own }) => ({
-      value: `${name}: { cidr: ${networkAround([address.value])}, interface: ${word(own ?? 'eno2')} }`,
+    ...vips.map(({ name, address, cidr, card: own }) => ({
+      value: `${name}: { cidr: ${cidr}, interface: ${word(own ?? 'eno2')} }`,
       from: address.from,
       edit: `the size of the network${own === undefined ? ', and its card' : ''}`,
     })),
-    ...providers.map(({ name, card: port, cidr, from }, index) => {
+    ...providers.map(({ name, card: port, cidr, from, onCompute }, index) => {
       const edits = [
         ...(cidr === undefined ? ['the addresses of the network'] : []),
-        ...(port === undefined ? ['the card, which needs no address'] : []),
+        ...(port === undefined
+          ? [`the card, which needs no address${onCompute ? ', here and on the compute hosts' : ''}`]
+          : []),
       ];
       return {
-        value: `${name}: { cidr: ${cidr ?? EXAMPLE_NETWORKS[index] ?? `198.18.${index}.0/24`}, zone: edge, interface: ${word(port ?? `eno${index + 3}`)} }`,
+        value: `${name}: { cidr: ${cidr ?? EXAMPLE_NETWORKS[index] ?? `198.18.${index}.0/24`}, zone: edge, interface: ${word(port ?? exampleCard(index))} }`,
         from,
         ...(edits.length === 0 ? {} : { edit: edits.join('; ') }),
       };
@@ -118,14 +116,29 @@ function networkLines(found: FoundCloud, { management }: Site): readonly Line[] 
       .filter(({ value }) => !vips.some(({ name }) => name === value))
       .map(({ value, card: own, from }) => ({
         value: `# ${value}: { cidr: ..., interface: ${own} }`,
-        from: `${from}: with the addresses of the hosts there it carries that again: uses: { ${value}: ${value} }`,
+        from,
+        edit: `${value} traffic moves to management; to keep it on ${own}, complete this network, give the hosts addresses in it and set uses.${value}`,
       })),
   ];
+}
+
+function exampleCard(provider: number): string {
+  return `eno${provider + 3}`;
+}
+
+/** Services and Galera listen where the internal VIP is. */
+function usesLines(found: FoundCloud, { management }: Site): readonly string[] {
+  return vipNetworks(found, management)
+    .filter(({ name }) => name === 'internal')
+    .map(({ address }) =>
+      commented({ value: 'uses: { internal: internal, replication: internal }', from: address.from }),
+    );
 }
 
 interface VipNetwork {
   readonly name: 'public' | 'internal';
   readonly address: Said;
+  readonly cidr: string;
   readonly card: string | undefined;
 }
 
@@ -135,23 +148,35 @@ function vipNetworks({ publicVip, internalVip }: FoundCloud, management: string)
     { name: 'public' as const, ...publicVip },
     { name: 'internal' as const, ...internalVip },
   ];
-  return vips.flatMap(({ name, address, card }) =>
-    address === undefined || contains(management, address.value) ? [] : [{ name, address, card }],
+  const networks = vips.flatMap(({ name, near, address = near, card }) =>
+    address === undefined || contains(management, address.value)
+      ? []
+      : [{ name, address, cidr: networkAround([address.value]), card }],
   );
+  return [...new Map(networks.map((network) => [network.cidr, network])).values()];
 }
 
-function vipLines(found: FoundCloud, { management, taken }: Site): readonly Line[] {
+function vipLines(found: FoundCloud, { management, taken }: Site): readonly Said[] {
   const used = new Set(taken);
-  const apart = vipNetworks(found, management).map(({ name }) => name);
-  const line = (name: 'public' | 'internal', vip: FoundVip): Line => {
-    const address = vip.address?.value ?? freeAddress(management, used);
+  const apart = vipNetworks(found, management);
+  const line = (name: 'public' | 'internal', vip: FoundVip): Said => {
+    const known = vip.address ?? vip.near;
+    const network = apart.find(({ cidr }) => known !== undefined && contains(cidr, known.value)) ?? {
+      name: 'management',
+      cidr: management,
+      card: found.card?.value,
+    };
+    const address = vip.address?.value ?? freeAddress(network.cidr, used);
     used.add(address);
-    const network = apart.includes(name) ? name : 'management';
+    const edits = [
+      ...(vip.address === undefined ? ['a free address'] : []),
+      ...(vip.card === undefined || vip.card === network.card ? [] : [`the network: this VIP was on ${vip.card}`]),
+    ];
     const dns = vip.dnsName === undefined ? '' : `, name: ${word(vip.dnsName.value)}`;
     return {
-      value: `${name}: { network: ${network}, address: ${address}${dns} }`,
+      value: `${name}: { network: ${network.name}, address: ${address}${dns} }`,
       from: [vip.address?.from, vip.dnsName?.from].filter((from) => from !== undefined).join(', '),
-      ...(vip.address === undefined ? { edit: 'a free address' } : {}),
+      ...(edits.length === 0 ? {} : { edit: edits.join('; ') }),
     };
   };
   return [line('public', found.publicVip), line('internal', found.internalVip)];
@@ -168,16 +193,9 @@ function freeAddress(network: string, used: ReadonlySet<string>): string {
   return nthAddress(network, 1) ?? '';
 }
 
-const PREFIXES: readonly (readonly [Role, string])[] = [
-  ['control', 'ctl'],
-  ['network', 'net'],
-  ['storage', 'sto'],
-  ['compute', 'cmp'],
-];
-
 const HOLDS_VIPS: readonly Role[] = ['control', 'network', 'balancer'];
 
-function hostLines(found: FoundCloud, { management }: Site): readonly Line[] {
+function hostLines(found: FoundCloud, { management }: Site): readonly Said[] {
   const names = hostNames(found.hosts);
   const width = Math.max(0, ...names.map((name) => name.length)) + 2;
   const onCompute = found.providers.filter((provider) => provider.onCompute);
@@ -185,7 +203,9 @@ function hostLines(found: FoundCloud, { management }: Site): readonly Line[] {
   return found.hosts.map(({ address, roles, cards }, index) => {
     const extra = roles.includes('compute') && !roles.includes('network') ? onCompute : [];
     const ports = {
-      ...Object.fromEntries(extra.flatMap(({ name, card }) => (card === undefined ? [] : [[name, card] as const]))),
+      ...Object.fromEntries(
+        extra.map((provider) => [provider.name, provider.card ?? exampleCard(found.providers.indexOf(provider))]),
+      ),
       ...cards,
     };
     const interfaces = Object.entries(ports).map(([network, card]) => `${network}: ${word(card)}`);
@@ -197,7 +217,9 @@ function hostLines(found: FoundCloud, { management }: Site): readonly Line[] {
     ];
     const missing = [
       ...(inside ? [] : [`management: ${address ?? '...'}`]),
-      ...(roles.some((role) => HOLDS_VIPS.includes(role)) ? vips.map(({ name }) => `${name}: ...`) : []),
+      ...vips
+        .filter(({ name }) => name === 'internal' || roles.some((role) => HOLDS_VIPS.includes(role)))
+        .map(({ name }) => `${name}: ...`),
     ];
     return {
       value: `${`${names[index] ?? ''}:`.padEnd(width)}{ ${parts.join(', ')} }`,
@@ -206,18 +228,5 @@ function hostLines(found: FoundCloud, { management }: Site): readonly Line[] {
         ? {}
         : { edit: `the address${missing.length === 1 ? '' : 'es'}, { ${missing.join(', ')} }` }),
     };
-  });
-}
-
-/** Their own without the domain, where that leaves a name for each; else by what they do. */
-function hostNames(hosts: readonly FoundHost[]): readonly string[] {
-  const used = new Set<string>();
-  return hosts.map(({ name = '', roles }) => {
-    const own = plainName(parseAddress(name) === undefined && name !== 'localhost' ? (name.split('.')[0] ?? '') : '');
-    const prefix = PREFIXES.find(([role]) => roles.includes(role))?.[1] ?? 'srv';
-    let chosen = own;
-    for (let number = 1; chosen === '' || used.has(chosen); number += 1) chosen = `${prefix}${number}`;
-    used.add(chosen);
-    return chosen;
   });
 }
