@@ -37,7 +37,7 @@ const rules: readonly Rule[] = [
       return flatMapped(osloOptions(estate), (each) => {
         const { file, option, entry } = each;
         if (isGone(each, oldest)) return [goneHit(each, release === undefined ? `, and other options here are newer than ${oldest}` : '')];
-        return release !== undefined && entry?.since !== undefined && isBefore(release, entry.since) ? [hit(file, option, `${option.key} came with ${entry.since}; ${release} is installed`)] : [];
+        return release !== undefined && entry?.since !== undefined && isBefore(release, entry.since) && !isDeclaredIn(release, each) ? [hit(file, option, `${option.key} came with ${entry.since}; ${release} is installed`)] : [];
       });
     },
   },
@@ -56,6 +56,13 @@ const rules: readonly Rule[] = [
 ]; // prettier-ignore
 
 export default rules;
+
+/** A library may add a name for any section that one section has had for long. */
+function isDeclaredIn(release: string, { file, section, option }: OsloOption): boolean {
+  return vocabulariesOf(file)
+    .flatMap((vocabulary) => vocabulary.matches(section.toLowerCase(), option.key))
+    .some(({ since = '', gone }) => gone === undefined && !isBefore(release, since));
+}
 
 function isGone({ entry }: OsloOption, release: string): boolean {
   return entry?.gone !== undefined && release !== '' && !isBefore(release, entry.gone);
