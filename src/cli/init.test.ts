@@ -38,7 +38,8 @@ describe.each([
     writeFileSync(file, text);
     const check = await hastack('check', '--strict', '--json', file);
     const { findings } = JSON.parse(check.out) as { findings: readonly { severity: string; message: string }[] };
-    expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
+    const expected = more.join(' ').includes('--external none') ? [{ rule: 'spec.no-external-network' }] : [];
+    expect(findings.filter(({ severity }) => severity !== 'info')).toMatchObject(expected);
 
     const cluster = requireCluster(checkSpec(text, file));
     for (const service of ['nova', 'neutron', 'glance', 'cinder', 'horizon'])

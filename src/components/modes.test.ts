@@ -1,8 +1,9 @@
 // How many members of a service answer, as `mode` of the spec says.
 import { describe, expect, it } from 'vitest';
+import { parseDocument } from 'yaml';
 import { predictedFailures } from '../phases/predict.ts';
 import { renderedFiles } from '../phases/rendered-files.ts';
-import { checkSpec, requireCluster } from '../spec/check.ts';
+import { checkSpec, requireCluster, requireCoherent } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';
 import { COMPONENTS } from './registry.gen.ts';
 
@@ -41,6 +42,20 @@ describe('a service', () => {
   it('single runs on the first of its hosts only', () => {
     expect(serversOf(specWith('keystone: { mode: single }'), 'keystone')).toEqual(['ctl1', 'ctl1-unchecked waits']);
   });
+
+  it.each(['keystone', 'glance', 'cinder', 'heat', 'horizon', 'neutron'])(
+    '%s follows its mode without a warning',
+    (name) => {
+      const [plain, ...others] = ['active-active', 'active-standby', 'single'].map((mode) => {
+        const spec = parseDocument(initText('ceph', {}));
+        spec.setIn(['services', name, 'mode'], mode);
+        const check = checkSpec(String(spec), 'cluster.yaml');
+        expect(check.findings.filter(({ message }) => message.includes('mode:'))).toEqual([]);
+        return renderedFiles(requireCoherent(check)).files.find(({ path }) => path.endsWith('haproxy.cfg'))?.text;
+      });
+      expect(others).not.toContain(plain);
+    },
+  );
 
   it('whose data only one of two would have is refused', () => {
     const { findings } = checkSpec(specWith('rabbitmq: { mode: active-standby }'), 'cluster.yaml');

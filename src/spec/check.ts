@@ -6,6 +6,8 @@ import { HastackError, formatPosition } from '../model/error.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding, FindingReport, Undecided } from '../model/finding.ts';
 import { CLOUD_RULE } from './cloud/check.ts';
+import { configEntries } from './config-entries.ts';
+import type { ConfigEntry } from './config-entries.ts';
 import type { DefaultValue } from './defaults.ts';
 import { given } from './lookup.ts';
 import { parseSpec } from './parse.ts';
@@ -26,6 +28,9 @@ export interface SpecCheck extends FindingReport {
   readonly planned?: Cluster;
   /** Where something stands in the text; for what is found later than here. */
   readonly positionOf: (path: SpecPath) => Position;
+  readonly keyPositionOf: (path: SpecPath) => Position;
+  /** The overrides as they are written. */
+  readonly config: readonly ConfigEntry[];
   /** `cloud:`, when it matches the schema. */
   readonly cloud?: ClusterSpec['cloud'];
   /** Every default that was filled in; empty without a cluster. */
@@ -46,6 +51,8 @@ export function checkSpec(text: string, file: string, files?: RuleInput['files']
   return {
     ...(valid ? { cluster, planned } : {}),
     positionOf: (path) => parsed.locate.value(path),
+    keyPositionOf: (path) => parsed.locate.key(path),
+    config: configEntries(parsed.partial),
     ...given('cloud', parsed.partial.cloud),
     defaults: valid ? defaults : [],
     inherent: preset.inherent ?? {},
@@ -83,6 +90,7 @@ const RULE_IDS: ReadonlySet<string> = new Set(SPEC_RULES.map(({ id }) => id));
 const JUDGEMENTS: ReadonlySet<string> = new Set<`spec.${SpecRuleFile}`>([
   'spec.database-elsewhere',
   'spec.existing-ceph',
+  'spec.identity-driver',
   'spec.instance-ha-hosts',
   'spec.ipv6-inside',
   'spec.mirror-hosts',

@@ -27,6 +27,20 @@ type Fits = (tree: unknown) => boolean;
 
 const LARGEST = 4 * 1024 * 1024;
 
+interface Unreadable {
+  readonly problem: string;
+  readonly hint?: string;
+}
+
+const TOO_LARGE: Unreadable = {
+  problem: 'The file is larger than 4 MiB.',
+  hint: 'Split users and projects into several files, and list them under cloud.files.',
+};
+const TOO_DEEP: Unreadable = {
+  problem: 'The file is nested too deeply.',
+  hint: 'Look for repeated [, { or - characters: a spec has about ten levels at most.',
+};
+
 export function readYamlText(written: string, file: string, fits: Fits): YamlText {
   // A carriage return alone ends a line too (YAML 5.4), which the parser does not know.
   const text = written.replaceAll(/\r(?!\r*\n)/g, '\n');
@@ -35,7 +49,7 @@ export function readYamlText(written: string, file: string, fits: Fits): YamlTex
   if ('problem' in parsed) {
     const start = { file, line: 1, column: 1 };
     const locate: Locator = { value: () => start, key: () => start, offset: () => start };
-    return { locate, findings: [yamlFinding(parsed.problem, '', start)], unseen: [] };
+    return { locate, findings: [yamlFinding(parsed.problem, parsed.hint ?? '', start)], unseen: [] };
   }
   const { document } = parsed;
   const locate = createLocator(document, lines, file);
@@ -63,15 +77,15 @@ export function readYamlText(written: string, file: string, fits: Fits): YamlTex
   return { locate, findings, unseen, read: { document, tree: tree.value } };
 }
 
-function readYaml(text: string, lines: LineCounter): { readonly document: Document } | { readonly problem: string } {
-  if (text.length > LARGEST) return { problem: 'The file is larger than 4 MiB; this is not a spec.' };
+function readYaml(text: string, lines: LineCounter): { readonly document: Document } | Unreadable {
+  if (text.length > LARGEST) return TOO_LARGE;
   try {
     // Not logged: warnings become findings.
-    return {
-      document: parseDocument(text, { lineCounter: lines, merge: true, prettyErrors: false, logLevel: 'error' }),
-    };
+    const document = parseDocument(text, { lineCounter: lines, merge: true, prettyErrors: false, logLevel: 'error' });
+    // The parser catches most of its own stack overflows.
+    return document.errors.some(({ code }) => code === 'RESOURCE_EXHAUSTION') ? TOO_DEEP : { document };
   } catch (error) {
-    if (error instanceof RangeError) return { problem: 'The file is nested too deep; this is not a spec.' };
+    if (error instanceof RangeError) return TOO_DEEP;
     return { problem: `The file cannot be read as YAML: ${messageOf(error)}.` };
   }
 }

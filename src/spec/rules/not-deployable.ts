@@ -77,8 +77,9 @@ function optionHits({ spec, preset }: RuleInput): readonly Hit[] {
     const asked = own(spec.services, name);
     if (typeof asked !== 'object') return [];
     return Object.entries(asked).flatMap(([option, value]) => {
-      if (option === 'mode' && value !== 'active-active' && value !== own(preset.options, name)?.['mode'])
-        return [modeHit(name, String(value))];
+      // HAProxy makes a service behind a VIP active/standby; the others need the preset's DRBD pair.
+      const hasStandby = SERVICES[name].atVip === true || value === own(preset.options, name)?.['mode'];
+      if (option === 'mode' && value === 'active-standby' && !hasStandby) return [modeHit(name, value)];
       return option === 'vip' && SERVICES[name].atVip !== true ? [vipHit(name)] : [];
     });
   });

@@ -16,6 +16,8 @@ import gatewayOutsideNetwork from './gateway-outside-network.ts';
 import hostAggregates from './host-aggregates.ts';
 import hostServiceOff from './host-service-off.ts';
 import hostWithoutRoles from './host-without-roles.ts';
+import identityDriver from './identity-driver.ts';
+import idleNetwork from './idle-network.ts';
 import imageStore from './image-store.ts';
 import instanceHaHosts from './instance-ha-hosts.ts';
 import instanceHaLocalDisks from './instance-ha-local-disks.ts';
@@ -27,12 +29,14 @@ import missingAddress from './missing-address.ts';
 import missingInterface from './missing-interface.ts';
 import missingVip from './missing-vip.ts';
 import networkAgents from './network-agents.ts';
+import noExternalNetwork from './no-external-network.ts';
 import noFencing from './no-fencing.ts';
 import noRecipients from './no-recipients.ts';
 import notDeployable from './not-deployable.ts';
 import onTrial from './on-trial.ts';
 import overlappingNetworks from './overlapping-networks.ts';
 import promiseNotKept from './promise-not-kept.ts';
+import protectionOff from './protection-off.ts';
 import quorumDevice from './quorum-device.ts';
 import quorumMembership from './quorum-membership.ts';
 import reserveRoom from './reserve-room.ts';
@@ -73,6 +77,8 @@ export const SPEC_RULES = [
   hostAggregates,
   hostServiceOff,
   hostWithoutRoles,
+  identityDriver,
+  idleNetwork,
   imageStore,
   instanceHaHosts,
   instanceHaLocalDisks,
@@ -84,12 +90,14 @@ export const SPEC_RULES = [
   missingInterface,
   missingVip,
   networkAgents,
+  noExternalNetwork,
   noFencing,
   noRecipients,
   notDeployable,
   onTrial,
   overlappingNetworks,
   promiseNotKept,
+  protectionOff,
   quorumDevice,
   quorumMembership,
   reserveRoom,
@@ -131,6 +139,8 @@ export type SpecRuleFile =
   | 'host-aggregates'
   | 'host-service-off'
   | 'host-without-roles'
+  | 'identity-driver'
+  | 'idle-network'
   | 'image-store'
   | 'instance-ha-hosts'
   | 'instance-ha-local-disks'
@@ -142,12 +152,14 @@ export type SpecRuleFile =
   | 'missing-interface'
   | 'missing-vip'
   | 'network-agents'
+  | 'no-external-network'
   | 'no-fencing'
   | 'no-recipients'
   | 'not-deployable'
   | 'on-trial'
   | 'overlapping-networks'
   | 'promise-not-kept'
+  | 'protection-off'
   | 'quorum-device'
   | 'quorum-membership'
   | 'reserve-room'

@@ -1,4 +1,4 @@
-// Overrides for files that nothing renders have no effect. Paths (/etc/...) are taken as they are.
+// Overrides for files that nothing renders have no effect. Paths (/etc/...) are checked in phases/overrides.
 import { entriesOf } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';
 import { knownConfigFiles } from '../services.ts';
@@ -19,17 +19,18 @@ export default specRule({
       .map(({ name, path }) => ({
         path,
         on: 'key',
-        message: `hastack writes no file named ${name}.`,
+        message: `There is no file named ${name} that config can override.`,
         remediation: suggest(name, known),
       }));
   },
 });
 
 function suggest(name: string, known: readonly string[]): string {
+  if (/^keystone\..+\.conf$/.test(name)) return 'Remove it: per-domain Keystone files and LDAP are not supported.';
   const instead = knownInstead(name, known, 'file');
   return instead.startsWith('Did')
     ? instead
-    : 'Write the base name of a file that plan shows (keystone.conf), or its path.';
+    : 'Write the base name (keystone.conf) or the path of a file that takes overrides; see docs/guide/overrides.md.';
 }
 
 function files(spec: ClusterSpec): readonly { readonly name: string; readonly path: SpecPath }[] {

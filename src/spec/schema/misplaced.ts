@@ -5,6 +5,7 @@ import { nearest } from '../../lib/nearest.ts';
 import { listed } from '../../lib/text.ts';
 import { pathText } from '../positions.ts';
 import type { SpecPath } from '../positions.ts';
+import { unsupportedAdvice } from './unsupported.ts';
 import { describePath, insideOf } from './walk.ts';
 
 export interface Misplaced {
@@ -118,7 +119,7 @@ const ANSWERS: Readonly<Record<string, string | undefined>> = Object.assign(Obje
 
 /** What to write for a key that is not known there. */
 export function insteadOf(key: string, path: SpecPath, schema: z.core.$ZodType): string {
-  const answer = ANSWERS[key];
+  const answer = ANSWERS[key] ?? unsupportedAdvice([...path, key]);
   if (answer !== undefined) return answer;
   const { keys } = describePath(schema, path);
   const instead = keys.includes(INSTEAD[key]?.replace(/:.*/, '') ?? '') ? INSTEAD[key] : undefined;

@@ -54,7 +54,8 @@ it('makes a sound spec of whatever was taken', () => {
         given = { ...given, [key]: taken.value };
       }
       const { findings } = checkSpec(cloudText(given), 'cluster.yaml');
-      expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual([]);
+      const expected = given.external === 'none' ? ['There is no external network.'] : [];
+      expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual(expected);
     }),
     { numRuns: cases(300), seed: 20 },
   );

@@ -96,10 +96,10 @@ const SERVICES: readonly RuleCase[] = [
   {
     rule: 'not-deployable',
     why: 'an option that nothing follows',
-    edits: [['mode: active-active', 'mode: single']],
-    line: 'keystone:',
-    says: /mode: single of Keystone/,
-    follow: [['{ mode: single }', '{}']],
+    edits: [['keystone: { mode: active-active', 'rabbitmq: { mode: active-standby']],
+    line: 'rabbitmq:',
+    says: /mode: active-standby of RabbitMQ/,
+    follow: [['{ mode: active-standby }', '{}']],
   },
   {
     rule: 'not-deployable',
@@ -267,7 +267,7 @@ const SERVICES: readonly RuleCase[] = [
     edits: [['addresses: { management: 10.1.0.12', 'addresses: { storage: 10.5.0.1, management: 10.1.0.12']],
     line: 'ctl2:',
     says: /no network named storage/,
-    follow: [['vips:', '  storage: { cidr: 10.5.0.0/24, interface: eno4 }\nvips:']],
+    follow: [['vips:', '  storage: { cidr: 10.5.0.0/24, interface: eno4 }\nuses: { storage: storage }\nvips:']],
   },
   {
     rule: 'unknown-reference',

@@ -1,0 +1,24 @@
+// Keys that people try for features that hastack lacks. Suggesting a similar key would mislead.
+import { pathText } from '../positions.ts';
+import type { SpecPath } from '../positions.ts';
+
+/** Patterns match the whole path of the unknown key. */
+const UNSUPPORTED: readonly (readonly [path: RegExp, advice: string])[] = [
+  [
+    /(?:^|\.)(?:ldap|active[-_]?directory|oidc|openid|saml|sso|federation)$/i,
+    'LDAP, Active Directory and single sign-on are not supported. Remove the key, and declare users under cloud.',
+  ],
+  [
+    /(?:^|\.)(?:acme|lets[-_]?encrypt|certbot)$/i,
+    "ACME (Let's Encrypt) is not supported. Get the certificate yourself and write tls: { public: { certificate: FILE, key: FILE } }.",
+  ],
+  [/(?:^|\.)(?:v?gpus?|pci|pci[-_]?passthrough)$/i, 'GPU and PCI passthrough are not supported. Remove the key.'],
+  [
+    /^services\.nova\.(?:store|server|nfs)$/,
+    'Instance disks are on Ceph or local; NFS is not supported for them. Put volumes on NFS with cinder: { store: nfs, server: ... }, and boot instances from volumes.',
+  ],
+];
+
+export function unsupportedAdvice(path: SpecPath): string | undefined {
+  return UNSUPPORTED.find(([pattern]) => pattern.test(pathText(path)))?.[1];
+}

@@ -1,0 +1,84 @@
+// Rules about what a site probably expects and would not get: traffic on its networks, protections, LDAP.
+import { expect, it } from 'vitest';
+import { checkSpec } from '../../../src/spec/check.ts';
+import { GOOD, expectFound, expectMended, lineOf } from '../../support/spec-rules.ts';
+import type { RuleCase } from '../../support/spec-rules.ts';
+
+const COMPUTE = ['roles: [control, network]', 'roles: [control, network, compute]'] as const;
+const STORAGE: RuleCase['edits'] = [
+  ['vips:', '  storage: { cidr: 10.3.0.0/24, interface: eno4 }\nvips:'],
+  ...[11, 12, 13].map((end) => [`10.2.0.${end}`, `10.2.0.${end}, storage: 10.3.0.${end}`] as const),
+];
+
+const CASES: readonly RuleCase[] = [
+  {
+    rule: 'idle-network',
+    why: 'named after a use',
+    edits: STORAGE,
+    line: 'storage: { cidr',
+    says: /storage traffic uses data/,
+    follow: [['', 'uses: { storage: storage }\n']],
+  },
+  {
+    rule: 'no-external-network',
+    why: 'one NIC',
+    edits: [COMPUTE, [lineOf('external'), '']],
+    line: 'networks:',
+    says: /no external network/,
+    follow: [['vips:', `${lineOf('external')}\nvips:`]],
+  },
+  {
+    rule: 'protection-off',
+    why: 'instance HA',
+    edits: [COMPUTE],
+    line: 'services:',
+    says: /Instance HA is off/,
+    follow: [['services:', 'services:\n  instance-ha: false']],
+  },
+  {
+    rule: 'protection-off',
+    why: 'alerting',
+    edits: [],
+    line: 'services:',
+    says: /Alerting is off/,
+    follow: [
+      ['services:', 'services:\n  monitoring: { mail: { to: [ops@example.org], server: "mail.example.org:587" } }'],
+    ],
+  },
+  {
+    rule: 'identity-driver',
+    why: 'LDAP',
+    edits: [['token: { expiration: 7200 }', 'identity: { driver: ldap }']],
+    line: 'driver: ldap',
+    says: /service accounts in LDAP/,
+    follow: [['driver: ldap', 'driver: sql']],
+  },
+];
+
+it.each(CASES)('$rule: $why', (each) => {
+  expectFound(each);
+  expectMended(each);
+});
+
+it.each([
+  ['an NFS server', 'services:', 'services:\n  glance: { store: nfs, server: "10.3.0.50:/glance" }'],
+  ['a BMC', '10.9.0.11', '10.3.0.111'],
+  ['an override', 'config:', 'config:\n  nova.conf: { libvirt: { live_migration_inbound_addr: 10.3.0.11 } }'],
+])('a network with the address of %s is in use', (_what, from, to) => {
+  const text = STORAGE.reduce((all, edit) => all.replace(...edit), GOOD.replace(from, to));
+  const { findings, undecided } = checkSpec(text, 'a.yaml');
+  expect([...findings, ...undecided].map(({ rule }) => rule)).not.toContain('spec.idle-network');
+});
+
+it.each([
+  ['LDAP', GOOD.replace('mode: active-active', 'ldap: {}'), /LDAP.* not supported/],
+  ['a domain file', GOOD.replace('keystone.conf', 'keystone.campus.conf'), /LDAP are not supported/],
+  ['ACME', `${GOOD}tls: { public: { acme: true } }`, /ACME.* not supported/],
+  ['GPUs', GOOD.replace('ctl1: {', 'ctl1: { gpus: 2,'), /GPU.* not supported/],
+  ['instances on NFS', GOOD.replace('services:', 'services:\n  nova: { server: "a:/b" }'), /Put volumes on NFS/],
+  ['deep nesting', `a: ${'['.repeat(20_000)}`, /nested too deeply/],
+  ['a large file', `${GOOD}#${'x'.repeat(4 * 1024 * 1024)}`, /4 MiB.*cloud\.files/],
+])('names the limit for %s', (_what, text, says) => {
+  const found = checkSpec(text, 'a.yaml').findings.filter(({ severity }) => severity !== 'info');
+  expect(found.map(({ message, remediation }) => `${message} ${remediation}`)).toEqual([expect.stringMatching(says)]);
+});
