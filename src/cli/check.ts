@@ -11,6 +11,8 @@ import type { Call } from './command.ts';
 import { asTyped } from './as-typed.ts';
 import { prepareRun } from './run-input.ts';
 import { specArgument } from './spec-argument.ts';
+import { specFileFindings } from './spec-files.ts';
+import type { World } from './world.ts';
 
 interface CheckFlags {
   readonly hosts?: boolean;
@@ -52,16 +54,38 @@ async function checkSpecFile(call: Call<CheckFlags>, path: string): Promise<numb
       hint: 'twins are looked at with `hastack check --hosts --lab`',
     });
   }
-  const loaded = await loadChecked(path);
+  const loaded = await withDeploymentFindings(await loadChecked(path), call.world);
   // What is wrong in the file comes first: hosts are looked at when it says what to look for.
-  const sound = loaded.findings.every(({ severity, rule }) => severity !== 'critical' || rule === PROMISE_BROKEN);
-  const looked = call.flags.hosts && sound ? await lookAtHosts(call, loaded) : undefined;
+  const looked = call.flags.hosts && isSound(loaded) ? await lookAtHosts(call, loaded) : undefined;
   if (looked !== undefined && 'entered' in looked) return looked.entered;
   const findings = [...loaded.findings, ...(looked?.findings ?? [])];
   const undecided = [...loaded.undecided, ...(looked?.undecided ?? [])];
   await show(call, { ...loaded, findings, undecided });
   if (looked?.reached.length === 0) return 3;
   return findings.some((finding) => fails(finding, call.flags.strict ?? false)) ? 1 : 0;
+}
+
+/** Not part of loadChecked: `plan` and `apply` read and render the files anyway, and stop at the same critical faults. */
+async function withDeploymentFindings(loaded: LoadedSpec, world: World): Promise<LoadedSpec> {
+  const { cluster, cloudFiles, config } = loaded;
+  if (cluster === undefined) return loaded;
+  const { hostFeatureFindings } = await import('../spec/host-features.ts');
+  const findings = [
+    ...loaded.findings,
+    ...(await specFileFindings(loaded, world)),
+    ...hostFeatureFindings(cloudFiles, cluster, config),
+  ];
+  if (config.length === 0) return { ...loaded, findings };
+  if (!isSound(loaded)) {
+    const skipped = { rule: 'spec.config-*', missing: 'a spec without critical findings' };
+    return { ...loaded, findings, undecided: [...loaded.undecided, skipped] };
+  }
+  const { overrideFindings } = await import('../phases/overrides/findings.ts');
+  return { ...loaded, findings: [...findings, ...overrideFindings(cluster, loaded)] };
+}
+
+function isSound({ findings }: LoadedSpec): boolean {
+  return findings.every(({ severity, rule }) => severity !== 'critical' || rule === PROMISE_BROKEN);
 }
 
 async function lookAtHosts(

@@ -2,7 +2,9 @@
 // apt mirror, what lets into an existing Ceph. On failure HastackError with the file's name; nothing was done then.
 import type { Cluster } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
+import type { Finding } from '../model/finding.ts';
 import type { RunInput } from '../phases/run.ts';
+import type { SpecCheck } from '../spec/check.ts';
 import type { World } from './world.ts';
 
 /** The cluster with what its files say, but for secrets: these come beside it. */
@@ -10,11 +12,57 @@ export async function withSpecFiles(
   cluster: Cluster,
   world: Pick<World, 'files' | 'clock'>,
 ): Promise<Pick<RunInput, 'cluster' | 'publicCertificate' | 'cephKeys' | 'mailPassword'>> {
-  const { apt, tls } = cluster;
+  const { apt } = cluster;
   const key = apt.key === undefined ? undefined : await readAptKey(apt.key, world);
   const keyed = key === undefined ? cluster : { ...cluster, apt: { ...apt, key } };
   const read = { ...(await withCephFiles(keyed, world)), ...(await readMailPassword(cluster, world)) };
-  if (tls.publicCertificate === undefined || tls.publicKey === undefined) return read;
+  return { ...read, ...(await readPublicCertificate(cluster, world)) };
+}
+
+/** For `check`: what `apply` would refuse. The files of Ceph and the mail password have spec rules. */
+export async function specFileFindings(
+  { cluster, positionOf }: SpecCheck,
+  world: Pick<World, 'files' | 'clock'>,
+): Promise<readonly Finding[]> {
+  if (cluster === undefined) return [];
+  const { apt, tls } = cluster;
+  const named = Object.entries({ 'tls.public.certificate': tls.publicCertificate, 'tls.public.key': tls.publicKey });
+  const faults = await Promise.all(
+    named.map(async ([key, file]) => (file === undefined ? [] : faultOf(readNamed(world, file, key), () => key))),
+  );
+  const keyOf = (file?: string): string => named.find((each) => each[1] === file)?.[0] ?? 'tls.public';
+  if (faults.flat().length === 0) faults.push(await faultOf(readPublicCertificate(cluster, world), keyOf));
+  if (apt.key !== undefined) faults.push(await faultOf(readAptKey(apt.key, world), () => 'apt.key'));
+  return faults.flat().map(({ key, error: { at, message, hint } }) => ({
+    rule: 'spec.named-file',
+    severity: 'critical',
+    impact: 'plan and apply stop at it.',
+    message: `${at?.file ?? key}: ${message}.`,
+    at: positionOf(key.split('.')),
+    remediation: hint,
+    source: 'the files that the spec names',
+  }));
+}
+
+async function faultOf(
+  reading: Promise<unknown>,
+  keyOf: (file?: string) => string,
+): Promise<readonly { readonly key: string; readonly error: HastackError }[]> {
+  try {
+    await reading;
+    return [];
+  } catch (error) {
+    if (!(error instanceof HastackError)) throw error;
+    return [{ key: keyOf(error.at?.file), error }];
+  }
+}
+
+async function readPublicCertificate(
+  cluster: Cluster,
+  world: Pick<World, 'files' | 'clock'>,
+): Promise<Pick<RunInput, 'publicCertificate'>> {
+  const { tls } = cluster;
+  if (tls.publicCertificate === undefined || tls.publicKey === undefined) return {};
   const [{ publicCertificate }, certificateText, keyText] = await Promise.all([
     import('../phases/public-certificate.ts'),
     readNamed(world, tls.publicCertificate, 'tls.public.certificate'),
@@ -25,7 +73,7 @@ export async function withSpecFiles(
     key: { file: tls.publicKey, text: keyText },
     now: world.clock.now(),
   });
-  return { ...read, publicCertificate: pair };
+  return { publicCertificate: pair };
 }
 
 export async function withCephFiles(

@@ -47,19 +47,27 @@ export function renderedFiles(cluster: Cluster): RenderedFiles {
  * `hosts` of a service says where it runs, which its components tell already.
  */
 function sampleOf(cluster: Cluster, deployed: readonly Deployed[]): readonly Host[] {
-  const components = new Map<string, string[]>(cluster.hosts.map(({ name }) => [name, []]));
-  for (const { component, hosts } of deployed) for (const { name } of hosts) components.get(name)?.push(component.id);
+  const kindOf = hostKinds(cluster, deployed);
   const options = Object.values(cluster.services).map((each) => ({ ...each, hosts: undefined }));
   const named = new Set(textsIn([cluster.vips, options, Object.keys(cluster.overrides.hosts)]));
   const counts = new Map<string, number>();
   return cluster.hosts.filter((host) => {
-    const { name, addresses, bmc } = host;
-    const like = { ...host, name: '', domains: {}, sshAddress: '', addresses: Object.keys(addresses), bmc: bmc?.kind };
-    const kind = JSON.stringify([like, components.get(name)]);
+    const kind = kindOf(host);
     const count = (counts.get(kind) ?? 0) + 1;
     counts.set(kind, count);
-    return count <= MOST_ALIKE || named.has(name);
+    return count <= MOST_ALIKE || named.has(host.name);
   });
+}
+
+/** Hosts with the same key get the same files, but for names and addresses. */
+export function hostKinds(cluster: Cluster, deployed: readonly Deployed[]): (host: Host) => string {
+  const components = new Map<string, string[]>(cluster.hosts.map(({ name }) => [name, []]));
+  for (const { component, hosts } of deployed) for (const { name } of hosts) components.get(name)?.push(component.id);
+  return (host) => {
+    const { name, addresses, bmc } = host;
+    const like = { ...host, name: '', domains: {}, sshAddress: '', addresses: Object.keys(addresses), bmc: bmc?.kind };
+    return JSON.stringify([like, components.get(name)]);
+  };
 }
 
 function textsIn(value: unknown): readonly string[] {
@@ -67,7 +75,7 @@ function textsIn(value: unknown): readonly string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }
 
-function fileOf(host: string, resource: Resource): readonly SourceFile[] {
+export function fileOf(host: string, resource: Resource): readonly SourceFile[] {
   if (resource.kind !== 'file') return [];
   const desired = resource.desired as FileDesired;
   if (desired.type !== 'file') return [];

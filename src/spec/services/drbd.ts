@@ -6,6 +6,7 @@ import { service } from './service.ts';
 export default service({
   title: 'DRBD',
   files: ['drbd.conf', 'global_common.conf'],
+  overrideLimit: 'Write numbers or text (yes and no for switches), in the sections disk, net or handlers.',
   options: {
     devices: devices
       .optional()

@@ -4,4 +4,5 @@ import { service } from './service.ts';
 export default service({
   title: 'Pacemaker and Corosync',
   files: ['corosync.conf'],
+  overrideLimit: 'Write single values, directly in the sections totem, quorum or logging.',
 });

@@ -12,6 +12,8 @@ export interface Service {
   readonly openstack?: OpenStackService;
   /** Its configuration files that `config` may override options of, by base name. */
   readonly files?: readonly string[];
+  /** Advice for an override that the renderer of these files drops. */
+  readonly overrideLimit?: string;
   /** What may stand below its name in `services`, beside `hosts` and `vip`. Other options belong under `config`. */
   readonly options?: z.ZodRawShape;
   /** On every host, whatever its roles: a spec can set its options but neither move it nor leave it out. */
