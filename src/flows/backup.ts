@@ -76,7 +76,7 @@ async function takeOrOpen(
   tools: BackupTools,
   { backups, options }: Taking,
 ): Promise<{ readonly path: string; readonly parts: readonly BackupManifestPart[] }> {
-  const { cluster, access, specText } = run.input;
+  const { cluster, access, specText, specFiles } = run.input;
   if (options.from !== undefined) {
     const { path, manifest } = openBackup(options.from, cluster.name);
     await checkHashes(path, manifest.parts);
@@ -85,7 +85,7 @@ async function takeOrOpen(
   const { secrets } = run.state;
   const recipients = recipientsOf(secrets);
   const knownHosts = access?.knownHosts ?? run.state.knownHosts;
-  const state = await sealedState({ cluster: cluster.name, secrets, knownHosts, specText })?.seal();
+  const state = await sealedState({ cluster: cluster.name, secrets, knownHosts, specText, specFiles })?.seal();
   const ctx = clusterContext(run.context);
   const { path, manifest } = await takeBackup(tools, {
     cluster: cluster.name,

@@ -49,6 +49,8 @@ export interface RunInput {
   readonly transport?: Transport;
   /** The spec as it was written, for the copy of the operator's state. */
   readonly specText?: string;
+  /** Its `cloud.files` and rosters, for the same copy. */
+  readonly specFiles?: ReadonlyMap<string, Uint8Array>;
   /** What the cloud shall hold for its users; absent: the spec does not speak of it. */
   readonly cloud?: readonly WantedObject[];
   /** `cloud.graceDays` of the spec. */

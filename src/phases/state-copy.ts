@@ -26,6 +26,7 @@ export async function copyState(
     secrets: state.secrets,
     knownHosts: input.access?.knownHosts ?? state.knownHosts,
     specText: input.specText,
+    specFiles: input.specFiles,
   });
   if (sealed === undefined) return;
   const may = (host: string): boolean => sessions.has(host) && input.limit?.includes(host) !== false;

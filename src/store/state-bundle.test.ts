@@ -52,6 +52,21 @@ it('brings secrets, spec and host keys back with the identity of another recipie
   expect(secrets.get('keystone/admin')).toBe('top secret');
 });
 
+it('restores the files of the spec byte for byte, inside the state directory', async () => {
+  const { source } = await made();
+  const cp949 = Buffer.from('8c63', 'hex');
+  const files = [
+    ['courses/a.csv', cp949],
+    ['../../b.csv', cp949],
+  ] as const;
+  const sealed = sealedState({ ...source, specFiles: new Map(files) });
+  expect(sealedState({ ...source, specFiles: new Map(files.toReversed()) })?.hash).toBe(sealed?.hash);
+  const other = openStateDirectory(join(root, 'second'));
+  restoreState(other, await openSealedState((await sealed?.seal()) ?? '', colleague, 'campus'), colleague);
+  for (const path of ['courses/a.csv', '__/__/b.csv'])
+    expect(readFileSync(join(other.root, 'spec-files', path))).toEqual(cp949);
+});
+
 it('does not overwrite a state that is there', async () => {
   const { state, sealed } = await made();
   const bundle = await openSealedState((await sealed?.seal()) ?? '', colleague, 'campus');

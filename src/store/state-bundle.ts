@@ -2,8 +2,9 @@
 // the known host keys, encrypted with age for everybody who can read secrets.yaml. The operator's own identity is not
 // in it: any recipient opens it with theirs. Encryption never gives the same text twice, so `hash` says whether the
 // content is what a copy has already. On failure HastackError `environment`. Manual: https://age-encryption.org/v1
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
+import { dirname, join } from 'node:path';
 import { armor, Decrypter, Encrypter } from 'age-encryption';
 import { parse } from 'yaml';
 import { z } from 'zod';
@@ -17,6 +18,8 @@ const Bundle = z.object({
   cluster: z.string(),
   secrets: z.string(),
   spec: z.string().optional(),
+  /** Base64, by path relative to the spec. */
+  specFiles: z.record(z.string(), z.string()).optional(),
   knownHosts: z.string().optional(),
 });
 export type StateBundle = z.infer<typeof Bundle>;
@@ -33,18 +36,29 @@ export interface StateSource {
   readonly secrets: string;
   readonly knownHosts: string;
   readonly specText?: string | undefined;
+  readonly specFiles?: ReadonlyMap<string, Uint8Array> | undefined;
 }
 
 /** Undefined when there are no secrets yet. The paths are those of the state directory. */
-export function sealedState({ cluster, secrets, knownHosts, specText }: StateSource): SealedState | undefined {
+export function sealedState({
+  cluster,
+  secrets,
+  knownHosts,
+  specText,
+  specFiles,
+}: StateSource): SealedState | undefined {
   if (!existsSync(secrets)) return undefined;
   const text = readFileSync(secrets, 'utf8');
   const recipients = z.object({ recipients: z.array(z.string()).min(1) }).parse(parse(text)).recipients;
+  const files = [...(specFiles ?? [])]
+    .map(([path, bytes]) => [path, Buffer.from(bytes).toString('base64')] as const)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1));
   const bundle: StateBundle = {
     hastackState: 1,
     cluster,
     secrets: text,
     ...(specText === undefined ? {} : { spec: specText }),
+    ...(files.length === 0 ? {} : { specFiles: Object.fromEntries(files) }),
     ...(existsSync(knownHosts) ? { knownHosts: readFileSync(knownHosts, 'utf8') } : {}),
   };
   const plain = JSON.stringify(bundle);
@@ -93,11 +107,16 @@ export function restoreState(state: StateDirectory, bundle: StateBundle, identit
   const files = [
     { path: state.knownHosts, text: bundle.knownHosts },
     { path: specCopy, text: bundle.spec },
+    ...Object.entries(bundle.specFiles ?? {}).map(([path, base64]) => ({
+      path: join(state.root, 'spec-files', ...path.split('/').map((part) => (part === '..' ? '__' : part))),
+      text: Buffer.from(base64, 'base64'),
+    })),
     // Last: a directory with secrets is one that is complete.
     { path: state.secrets, text: bundle.secrets },
   ];
   const written = files.flatMap(({ path, text }) => {
     if (text === undefined || existsSync(path)) return [];
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     writeAtomically(path, text, 0o600);
     return [path];
   });
