@@ -4,6 +4,7 @@
 import type { HostReport } from '../flows/check-hosts.ts';
 import { HastackError } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
+import { courseDay } from '../spec/cloud/courses.ts';
 import type { LoadedSpec } from '../spec/load.ts';
 import { PROMISE_BROKEN, loadChecked } from './checked-spec.ts';
 import { command, toggle } from './command.ts';
@@ -54,7 +55,7 @@ async function checkSpecFile(call: Call<CheckFlags>, path: string): Promise<numb
       hint: 'twins are looked at with `hastack check --hosts --lab`',
     });
   }
-  const loaded = await withDeploymentFindings(await loadChecked(path), call.world);
+  const loaded = await withDeploymentFindings(await loadChecked(path, courseDay(call.world.clock.now())), call.world);
   // What is wrong in the file comes first: hosts are looked at when it says what to look for.
   const looked = call.flags.hosts && isSound(loaded) ? await lookAtHosts(call, loaded) : undefined;
   if (looked !== undefined && 'entered' in looked) return looked.entered;

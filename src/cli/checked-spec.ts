@@ -16,10 +16,10 @@ export interface OpenedSpec {
 }
 
 /** For a command, by its name. One that deploys refuses every critical finding; one that only tends the cluster goes on where it can. */
-export async function openSpec(command: string, path: string): Promise<OpenedSpec> {
+export async function openSpec(command: string, path: string, today?: string): Promise<OpenedSpec> {
   const { requireCluster, requireResolved } = await import('../spec/check.ts');
   if (DEPLOYS.includes(command)) {
-    const loaded = await loadChecked(path);
+    const loaded = await loadChecked(path, today);
     return { loaded, cluster: requireCluster(loaded), doubts: '' };
   }
   const { loadSpec } = await import('../spec/load.ts');
@@ -34,9 +34,9 @@ function doubtsOf({ findings }: LoadedSpec): string {
   return `warning: ${formatPosition(first.at)}: ${first.message}${others}\n  apply would refuse this spec: see hastack check\n`;
 }
 
-export async function loadChecked(path: string): Promise<LoadedSpec> {
+export async function loadChecked(path: string, today?: string): Promise<LoadedSpec> {
   const { loadSpec } = await import('../spec/load.ts');
-  const loaded = await loadSpec(path);
+  const loaded = await loadSpec(path, today);
   return { ...loaded, findings: [...loaded.findings, ...(await sharedPorts(loaded)), ...(await simulated(loaded))] };
 }
 

@@ -34,7 +34,8 @@ export async function otherCloud(call: Call<OsCloudFlag>, file: string, emit: Em
     import('../spec/load.ts'),
     import('../spec/cloud/objects.ts'),
   ]);
-  const { file: parsed, findings } = await loadCloudFile(file);
+  const today = courseDay(world.clock.now());
+  const { file: parsed, findings } = await loadCloudFile(file, today);
   const wrong = findings.filter(({ severity }) => severity === 'critical');
   const [first] = wrong;
   if (parsed === undefined || first !== undefined) {
@@ -43,7 +44,7 @@ export async function otherCloud(call: Call<OsCloudFlag>, file: string, emit: Em
       message: wrong
         .map(({ at, message, remediation }, index) => `${index === 0 ? '' : `${formatPosition(at)}: `}${message} ${remediation}`)
         .join('\n'),
-      hint: `correct ${file}`,
+      hint: `correct ${first?.at.file ?? file}`,
       ...(first === undefined ? {} : { at: first.at }),
     });
   } // prettier-ignore
@@ -51,7 +52,6 @@ export async function otherCloud(call: Call<OsCloudFlag>, file: string, emit: Em
   for (const { at, message, remediation } of findings.filter(({ severity }) => severity === 'warning'))
     emit({ event: 'warning', message: `${formatPosition(at)}: ${message} ${remediation}` });
   const access = await otherAccess(call);
-  const today = courseDay(world.clock.now());
   return {
     ...access,
     owner: parsed.name,

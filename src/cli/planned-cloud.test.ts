@@ -56,6 +56,26 @@ it('keeps in scripts what the file no longer has, and says so', async () => {
   expect(await run(other, 'plan', '--detailed-exitcode', '--os-cloud', 'campus')).toMatchObject({ code: 0 });
 });
 
+it('removes no student for a roster that it cannot read, even with --yes', async () => {
+  const roster = join(folder, 'algo.csv');
+  const course = (students: string): string =>
+    `name: school\ngraceDays: 0\ncourses: { algo: { students: ${students}, until: 2099-07-31 } }\n`;
+  const fromFile = course('{ file: algo.csv, column: id }');
+  const campus = ['--os-cloud', 'campus'];
+  expect(await run(course('[0017, 똠]'), 'apply', ...campus)).toMatchObject({ code: 0 });
+  for (const text of [undefined, '', 'id\n', 'login\n0017\n', '0017\nid\n똠\n', 'id\n0017\n?\n']) {
+    if (text !== undefined) writeFileSync(roster, text);
+    expect(await run(fromFile, 'apply', '--yes', ...campus)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('algo.csv'),
+    });
+  }
+  writeFileSync(roster, 'id\n0017\n');
+  expect((await run(fromFile, 'apply', ...campus)).err).toContain('not removed: project algo-똠');
+  writeFileSync(roster, 'id\n똠\n0017\n');
+  expect(await run(fromFile, 'plan', '--detailed-exitcode', ...campus)).toMatchObject({ code: 0 });
+});
+
 it('says what is missing for it', async () => {
   expect((await run(FLAVORS, 'plan')).err).toMatch(/has 2 clouds[^]*--os-cloud: campus, other/);
   expect((await run(FLAVORS, 'plan', '--os-cloud', 'other')).err).toMatch(/other has no auth/);

@@ -5,7 +5,7 @@ import { formatPosition } from '../model/error.ts';
 import { objectName, ownName } from '../model/cloud-objects.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { RunInput } from '../phases/run.ts';
-import { courseDay } from '../spec/cloud/courses.ts';
+import { courseDay, hasUnreadRoster } from '../spec/cloud/courses.ts';
 import type { LoadedSpec } from '../spec/load.ts';
 import type { World } from './world.ts';
 import { openSpec } from './checked-spec.ts';
@@ -42,7 +42,7 @@ export async function prepareRun(call: Call<object>, request: Request): Promise<
     const entry = await shortEntry(call, request.spec);
     return entry === undefined ? prepareLabRun(call, request, common) : { entered: await world.attach(entry) };
   }
-  const { loaded, cluster, doubts } = await openSpec(request.command, request.spec);
+  const { loaded, cluster, doubts } = await openSpec(request.command, request.spec, courseDay(world.clock.now()));
   world.stderr.write(doubts);
   // On real servers, before anything is confirmed: what `check` warns of, also for who never ran it.
   if (request.command === 'apply') {
@@ -59,6 +59,7 @@ export async function prepareRun(call: Call<object>, request: Request): Promise<
       ...limitOf(cluster, flags.limit),
       ...(await cloudOf(loaded, cluster, world)),
       specText: loaded.text,
+      specFiles: loaded.specFiles,
       positionOf: loaded.positionOf,
       stateRoot,
       signal: world.interruptible(),
@@ -108,6 +109,7 @@ async function prepareLabRun(
       ...limitOf(cluster, flags.limit),
       ...withoutFetched(await cloudOf(loaded, cluster, world), request.emit),
       specText: await world.files.read(request.spec),
+      specFiles: loaded.specFiles,
       positionOf: loaded.positionOf,
       stateRoot,
       access: { ssh, knownHosts, bmc: await bmcAccess(lab) },
@@ -122,7 +124,8 @@ async function cloudOf(
   { networks }: Cluster,
   { clock }: Pick<World, 'clock'>,
 ): Promise<WantedCloud> {
-  if (cloud === undefined) return {};
+  // Only commands that leave the cloud's objects alone get here with an unread roster.
+  if (cloud === undefined || cloudFiles.some(({ spec }) => hasUnreadRoster(spec))) return {};
   const { graceDaysOf, wantedObjects } = await import('../spec/cloud/objects.ts');
   return {
     cloud: wantedObjects({ files: cloudFiles, networks, today: courseDay(clock.now()) }),

@@ -3,7 +3,8 @@
 import { evictionTimers } from '../components/galera/failure.ts';
 import { ADMIN_SECRET, ADMIN_USER, AMQPS_PORT, MANAGEMENT_PORT } from '../components/rabbitmq/config.ts';
 import { ownVip, vipAddress } from '../components/shared/vips.ts';
-import { PROBE_SECRET, PROBE_USER } from '../components/keystone/objects.ts';
+import { PROBE_USER } from '../spec/services/keystone.ts';
+import { PROBE_SECRET } from '../components/keystone/objects.ts';
 import type { MemberStep } from '../model/member-group.ts';
 import { leadsSouthbound } from '../components/ovn-central/databases.ts';
 import type { Drill } from '../drills/drill.ts';

@@ -1,6 +1,6 @@
 // Reads a spec from disk: the only I/O of this room. A file that cannot be read is a HastackError with a hint.
-import { readFile } from 'node:fs/promises';
-import { dirname, isAbsolute, join } from 'node:path';
+import { readFile, stat } from 'node:fs/promises';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import { encodingOf } from '../lib/encoding.ts';
 import { HastackError, formatPosition } from '../model/error.ts';
 import type { Position } from '../model/error.ts';
@@ -12,24 +12,30 @@ import { CLOUD_RULE, checkCloud, parseCloudFile } from './cloud/check.ts';
 import type { ParsedCloudFile } from './cloud/check.ts';
 import { loginDomains } from './cloud/domains.ts';
 import type { CloudFile } from './cloud/objects.ts';
+import { rosterError } from './cloud/roster/error.ts';
+import { withRosters } from './cloud/roster/resolve.ts';
 
 export interface LoadedSpec extends SpecCheck {
   readonly text: string;
   readonly file: string;
   /** `cloud:` and the files that it names, as far as they can be read. */
   readonly cloudFiles: readonly CloudFile[];
+  /** The contents of `cloud.files` and of rosters, by path relative to the spec. */
+  readonly specFiles: ReadonlyMap<string, Uint8Array>;
 }
 
-export async function loadSpec(path: string): Promise<LoadedSpec> {
+/** `today`: from `courseDay`, for the warnings that depend on the date. */
+export async function loadSpec(path: string, today?: string): Promise<LoadedSpec> {
   const text = decode(path, await read(path, 'the spec'));
   const check = await checkWithFiles(text, path);
-  const { files: cloudFiles, findings } = await loadCloud(check, path);
+  const { files: cloudFiles, findings, specFiles } = await loadCloud({ ...check, text }, path, today);
   return {
     ...withLoginDomains(check, cloudFiles),
     findings: [...check.findings, ...findings],
     text,
     file: path,
     cloudFiles,
+    specFiles,
   };
 }
 
@@ -60,34 +66,69 @@ async function readIfThere(path: string): Promise<string | undefined> {
   }
 }
 
-interface LoadedCloud {
+interface LoadedCloud extends Pick<LoadedSpec, 'specFiles'> {
   readonly files: readonly CloudFile[];
   readonly findings: readonly Finding[];
 }
 
-async function loadCloud({ cloud, cluster, positionOf }: SpecCheck, path: string): Promise<LoadedCloud> {
-  if (cloud === undefined) return { files: [], findings: [] };
+async function loadCloud(
+  { cloud, cluster, positionOf, text }: SpecCheck & Pick<LoadedSpec, 'text'>,
+  path: string,
+  today?: string,
+): Promise<LoadedCloud> {
+  const specFiles = new Map<string, Uint8Array>();
+  if (cloud === undefined) return { files: [], findings: [], specFiles };
+  const keep = (file: string, bytes: Uint8Array): Uint8Array => {
+    specFiles.set(relative(dirname(path), file), bytes);
+    return bytes;
+  };
   const { files: names = [], ...spec } = cloud;
-  const own: CloudFile = { spec, locate: (below) => positionOf(['cloud', ...below]) };
+  const own: CloudFile = { spec, text, locate: (below) => positionOf(['cloud', ...below]) };
   const others = await Promise.all(
     names.map(async (name, index) => {
       const file = isAbsolute(name) ? name : join(dirname(path), name);
       try {
-        return parseCloudFile(decode(file, await read(file, 'the file')), file);
+        return parseCloudFile(decode(file, keep(file, await read(file, 'the file'))), file);
       } catch (error) {
         if (!(error instanceof HastackError)) throw error;
         return { findings: [unreadable(file, error, positionOf(['cloud', 'files', index]))] };
       }
     }),
   );
-  const files = [own, ...others.flatMap(({ file }) => file ?? [])];
-  return { files, findings: [...others.flatMap(({ findings }) => findings), ...checkCloud(files, cluster?.networks)] };
+  const resolved = await Promise.all(
+    [own, ...others.flatMap(({ file }) => file ?? [])].map(async (each) =>
+      withRosters(each, async (file, at) => keep(file, await readRosterFile(file, at))),
+    ),
+  );
+  const files = resolved.map(({ file }) => file);
+  const findings = [...others, ...resolved].flatMap((each) => each.findings);
+  return { files, findings: [...findings, ...checkCloud(files, cluster?.networks, today)], specFiles };
 }
 
 /** Of a file that belongs to it, and stands by itself where hastack did not deploy the cloud. */
-export async function loadCloudFile(path: string): Promise<ParsedCloudFile> {
+export async function loadCloudFile(path: string, today?: string): Promise<ParsedCloudFile> {
   const { file, findings } = parseCloudFile(decode(path, await read(path, 'the file')), path);
-  return file === undefined ? { findings } : { file, findings: [...findings, ...checkCloud([file], undefined)] };
+  if (file === undefined) return { findings };
+  const resolved = await withRosters(file, readRosterFile);
+  return {
+    ...resolved,
+    findings: [...findings, ...resolved.findings, ...checkCloud([resolved.file], undefined, today)],
+  };
+}
+
+/** 1 KiB for each student of the largest course. */
+const LARGEST_ROSTER_MIB = 1;
+
+async function readRosterFile(path: string, at: Position): Promise<Uint8Array> {
+  const refuse = (why: string, fix = 'Correct the path, or restore the file.'): never => {
+    throw rosterError(at, `The roster ${path} ${why}.`, fix);
+  };
+  const failed = (cause: unknown): never => refuse(reasonOf(cause).why);
+  const stats = await stat(path).catch(failed);
+  if (!stats.isFile()) refuse('is not a regular file');
+  if (stats.size > LARGEST_ROSTER_MIB * 2 ** 20)
+    refuse(`is larger than ${LARGEST_ROSTER_MIB} MiB`, 'Save only the rows and columns you need, as "CSV UTF-8".');
+  return readFile(path).catch(failed);
 }
 
 function unreadable(file: string, { message, at: place }: HastackError, at: Position): Finding {
@@ -137,13 +178,14 @@ const OLD_ENCODING = 'windows-1252';
 function wrongLetter(bytes: Uint8Array, encoding: string): { readonly message: string; readonly hint: string } {
   const { line } = placeOf(bytes, encoding);
   const text = new TextDecoder(OLD_ENCODING).decode(bytes).split('\n')[line - 1] ?? '';
-  const word = text.split(/\s+/).find((each) => /[\u0080-\uFFFF]/.test(each)) ?? '';
+  const korean = /[가-힣]{2,}/.exec(new TextDecoder('euc-kr').decode(bytes).split('\n')[line - 1] ?? '')?.[0];
+  const word = korean ?? text.split(/\s+/).find((each) => /[\u0080-\uFFFF]/.test(each)) ?? '';
   const binary = bytes.includes(0);
   return {
     message: binary ? 'this is no text' : `${JSON.stringify(word.slice(0, 40))} is not UTF-8`,
     hint: binary
       ? 'name the spec, a text file'
-      : 'save the file as UTF-8: editors ask for the encoding under "Save as"; or: iconv --from-code=WINDOWS-1252 --to-code=UTF-8 OLD >NEW',
+      : 'save the file as UTF-8: editors ask for the encoding under "Save as"; or: iconv --from-code=ENCODING --to-code=UTF-8 OLD >NEW, with CP949 for Korean Windows or WINDOWS-1252 for Western European',
   };
 }
 

@@ -13,6 +13,7 @@ import {
 } from '../../resources/keystone.ts';
 import type { KeystoneAuth } from '../../resources/keystone.ts';
 import { runOnce } from '../../resources/run.ts';
+import { PROBE_USER } from '../../spec/services/keystone.ts';
 import { adminAuth } from '../oslo/admin.ts';
 import { servedThroughVip } from '../oslo/api-group.ts';
 import { schema } from '../oslo/db-sync.ts';
@@ -21,7 +22,6 @@ import { administratorPassword, letAdministratorIn, letsAdministratorIn } from '
 
 /** Account of probes and health checks: may read its own project and nothing else. */
 export const PROBE_SECRET = 'keystone/probe';
-export const PROBE_USER = 'hastack-probe';
 
 export function setUp(ctx: ClusterContext): readonly Resource[] {
   return [

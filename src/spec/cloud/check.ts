@@ -1,7 +1,7 @@
 // What `hastack check` says about `cloud:` and the files that it names: each by itself, and what they say of one thing.
 import { isDeepStrictEqual } from 'node:util';
 import type { Network } from '../../model/cluster.ts';
-import { objectName } from '../../model/cloud-objects.ts';
+import { mergedObjects, objectName } from '../../model/cloud-objects.ts';
 import type { WantedObject } from '../../model/cloud-objects.ts';
 import { formatPosition } from '../../model/error.ts';
 import type { Position } from '../../model/error.ts';
@@ -11,9 +11,11 @@ import { findingsOf } from '../schema/issues.ts';
 import { cloudFileSchema } from '../schema/cloud.ts';
 import type { CloudSpec } from '../schema/cloud.ts';
 import { readYamlText, yamlFinding } from '../yaml-text.ts';
+import { endedCourses, rostersWithoutGrace, studentMistakes } from './course-mistakes.ts';
 import { mistakesIn } from './mistakes.ts';
 import { everyObject } from './objects.ts';
 import type { CloudFile } from './objects.ts';
+import { exhaustedPools } from './pool-capacity.ts';
 
 export const CLOUD_RULE = 'spec.cloud';
 
@@ -43,19 +45,34 @@ export function parseCloudFile(text: string, path: string): ParsedCloudFile {
     return { findings: [...findings, ...wrong] };
   }
   const { name, ...spec } = result.data;
-  return { file: { name, spec, locate: (at) => locate.value(at) }, findings };
+  return { file: { name, spec, text, locate: (at) => locate.value(at) }, findings };
 }
 
-/** `networks`: of the cluster; undefined for a cloud that hastack did not deploy. */
-export function checkCloud(files: readonly CloudFile[], networks: readonly Network[] | undefined): readonly Finding[] {
+/** `networks`: of the cluster; undefined for a cloud that hastack did not deploy. Without `today`, no course has ended. */
+export function checkCloud(
+  files: readonly CloudFile[],
+  networks: readonly Network[] | undefined,
+  today = ALWAYS,
+): readonly Finding[] {
   const all = files.map(({ spec }): CloudSpec => spec);
   const physical = networks?.filter(({ zone }) => zone === 'edge').map(({ name }) => name);
-  const own = files.flatMap(({ spec, locate }) =>
-    mistakesIn({ spec, all, physical }).map(({ path, message, remediation, impact, severity = 'critical' }) =>
-      finding({ at: locate(path), message, remediation, severity, ...(impact === undefined ? {} : { impact }) }),
-    ),
+  const hits = files.flatMap((file) =>
+    [
+      ...mistakesIn({ spec: file.spec, all, physical }),
+      ...endedCourses(file, today),
+      ...rostersWithoutGrace(file, files),
+    ].map((hit) => ({ ...hit, file })),
   );
   const objects = everyObject({ files, networks: networks ?? [], today: ALWAYS });
+  const current = objects.some(({ kind }) => kind === 'router')
+    ? everyObject({ files, networks: networks ?? [], today })
+    : [];
+  const own = [
+    ...[...hits, ...studentMistakes(files)].map(({ file, path, message, remediation, impact, severity = 'critical' }) =>
+      finding({ at: file.locate(path), message, remediation, severity, ...(impact === undefined ? {} : { impact }) }),
+    ),
+    ...exhaustedPools(mergedObjects(current)).map(finding),
+  ];
   const several = [...grouped(objects, ({ kind, key }) => `${kind} ${key}`).values()];
   return [...own, ...several.flatMap(([first, ...others]) => (first === undefined ? [] : others.flatMap((other) => contradiction(first, other))))]; // prettier-ignore
 }

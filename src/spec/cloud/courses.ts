@@ -1,5 +1,6 @@
 // A course, written out: a user and a project for each student, until its last day. Pure.
 import type { CloudSpec } from '../schema/cloud.ts';
+import type { Roster } from '../schema/students.ts';
 
 type Course = NonNullable<CloudSpec['courses']>[string];
 export type ProjectSpec = NonNullable<CloudSpec['projects']>[string];
@@ -22,6 +23,19 @@ export function courseDay(now: number): string {
   return new Date(now - LAST_ZONE_MS).toISOString().slice(0, 10);
 }
 
+export function isDate(text: string): boolean {
+  const day = new Date(`${text}T00:00:00Z`);
+  return !Number.isNaN(day.getTime()) && day.toISOString().slice(0, 10) === text;
+}
+
+export function isRoster(students: Course['students']): students is Roster {
+  return typeof students === 'object' && !Array.isArray(students);
+}
+
+export function hasUnreadRoster({ courses = {} }: CloudSpec): boolean {
+  return Object.values(courses).some(({ students }) => isRoster(students));
+}
+
 /** `today` as 2027-07-31. Nothing of a course is wanted after its last day. */
 export function studentsOf(spec: CloudSpec, today: string): readonly Student[] {
   return Object.entries(spec.courses ?? {})
@@ -36,6 +50,7 @@ export function studentsOf(spec: CloudSpec, today: string): readonly Student[] {
 }
 
 function namesOf(course: string, { students }: Course): readonly { readonly user: string; readonly project: string }[] {
+  if (isRoster(students)) return [];
   if (typeof students !== 'number') return students.map((user) => ({ user, project: `${course}-${user}` }));
   const digits = String(students).length;
   return Array.from({ length: students }, (_, index) => {

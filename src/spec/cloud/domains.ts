@@ -2,7 +2,7 @@
 // Ended courses count too, so that Horizon's settings do not depend on the date.
 import type { CloudFile } from './objects.ts';
 
-export function loginDomains(files: readonly CloudFile[]): readonly string[] {
+export function loginDomains(files: readonly Pick<CloudFile, 'spec'>[]): readonly string[] {
   const named = files.flatMap(({ spec }) => [
     ...(spec.domains ?? []),
     ...[spec.users, spec.groups, spec.projects, spec.courses].flatMap((table) =>

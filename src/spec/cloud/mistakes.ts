@@ -5,6 +5,8 @@ import type { SpecPath } from '../positions.ts';
 import type { Hit } from '../rules/rule.ts';
 import { knownInstead } from '../rules/wording.ts';
 import type { CloudSpec } from '../schema/cloud.ts';
+import { isDate } from './courses.ts';
+import { instanceMistakes } from './instance-mistakes.ts';
 
 export interface MistakesInput {
   readonly spec: CloudSpec;
@@ -28,6 +30,9 @@ export function mistakesIn(input: MistakesInput): readonly Hit[] {
     ...entriesOf(spec.images).flatMap(([name, image]) => imageMistakes(name, image)),
     ...providerMistakes(input),
     ...projects.flatMap(({ path, content }) => projectMistakes(path, content, input)),
+    ...projects.flatMap(({ path, content }) =>
+      instanceMistakes(path, { ...content, quota: { ...spec.quota, ...content.quota } }, input.all),
+    ),
     ...projects.flatMap(({ path, content }) => adminRoles(path, content)),
     ...entriesOf(spec.courses).flatMap(([name, { until }]) => dateMistakes(['courses', name, 'until'], until)),
   ];
@@ -304,7 +309,6 @@ function routeMistakes(
 }
 
 function dateMistakes(path: SpecPath, until: string): readonly Hit[] {
-  const day = new Date(`${until}T00:00:00Z`);
-  if (!Number.isNaN(day.getTime()) && day.toISOString().slice(0, 10) === until) return [];
+  if (isDate(until)) return [];
   return [{ path, message: `There is no day ${until}.`, remediation: 'Write the last day of the course.' }];
 }

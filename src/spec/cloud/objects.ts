@@ -8,7 +8,7 @@ import { withoutUndefined } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';
 import type { CloudSpec } from '../schema/cloud.ts';
 import { rulesFor } from './allowed.ts';
-import { studentsOf } from './courses.ts';
+import { hasUnreadRoster, studentsOf } from './courses.ts';
 import type { ProjectSpec } from './courses.ts';
 import { imageObject } from './images.ts';
 
@@ -16,6 +16,9 @@ import { imageObject } from './images.ts';
 export interface CloudFile {
   readonly spec: CloudSpec;
   readonly locate: (path: SpecPath) => Position;
+  readonly text: string;
+  /** Courses whose list of students was read from a roster. */
+  readonly rosterCourses?: readonly string[];
 }
 
 export interface ObjectsInput {
@@ -26,12 +29,14 @@ export interface ObjectsInput {
   readonly today: string;
 }
 
-const DEFAULT_DOMAIN = 'Default';
+export const DEFAULT_DOMAIN = 'Default';
 
 type Unplaced = Omit<WantedObject, 'at'> & { readonly path: SpecPath };
 
 /** Each once: what is said of it in two places counts together. */
 export function wantedObjects(input: ObjectsInput): readonly WantedObject[] {
+  // Its students would be planned for removal.
+  if (input.files.some(({ spec }) => hasUnreadRoster(spec))) throw new Error('a roster has not been read');
   return mergedObjects(everyObject(input));
 }
 

@@ -1,10 +1,10 @@
 // What the cloud holds for its users: `cloud:` of a spec, and the files that it names. Everything is optional; what is not
 // here is left as it is in the cloud.
 import { z } from 'zod';
-import { MOST_STUDENTS } from '../../model/cloud-objects.ts';
 import { KNOWN_IMAGES } from '../cloud/known-images.ts';
 import { named, objectName, personName } from './cloud-names.ts';
 import { projectNetwork, provider, router, securityGroups } from './cloud-networks.ts';
+import { students } from './students.ts';
 import * as value from './values.ts';
 
 const properties = z
@@ -140,10 +140,7 @@ const group = z
 
 const course = z
   .strictObject({
-    students: z
-      .union([z.int().min(1).max(MOST_STUDENTS), z.array(personName).min(1)])
-      .describe('How many, or their names: each gets a user and a project.')
-      .meta({ title: 'a number or a list of names', examples: [40] }),
+    students,
     until: z
       .string()
       .regex(/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])$/)

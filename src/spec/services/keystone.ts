@@ -3,6 +3,9 @@ import * as value from '../schema/values.ts';
 import { service } from './service.ts';
 import { FEW_PROCESSORS, mode } from './shared.ts';
 
+/** The account of probes and health checks. */
+export const PROBE_USER = 'hastack-probe';
+
 export default service({
   title: 'Keystone (identity)',
   openstack: { packages: 'keystone', directory: 'keystone', localDatabase: true },
