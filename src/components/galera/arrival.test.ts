@@ -64,6 +64,10 @@ ${startMember('echo stopped')}`);
     expect(start('activating')).toMatchObject({ code: 0, stdout: '' });
   });
 
+  it('that finishes just after the wait has succeeded', () => {
+    expect(start('active')).toMatchObject({ code: 0, stdout: '' });
+  });
+
   it('that failed is cleaned up after, and says why', () => {
     expect(start('failed')).toMatchObject({ code: 1, stdout: 'stopped\n', stderr: expect.stringContaining('did not') });
   });

@@ -37,7 +37,7 @@ export function startMember(otherwise: string): string {
   return `said=$(mktemp); trap 'rm -f "$said"' EXIT
 if ! (${startUnitScript({ name: 'mariadb', startTimeout: START_SECONDS })}
 ) 2>"$said"; then
-  [ "$(systemctl show -P ActiveState mariadb.service)" != activating ] || exit 0
+  case $(systemctl show -P ActiveState mariadb.service) in activating | active) exit 0 ;; esac
   cat "$said" >&2
   ${otherwise}
   exit 1
