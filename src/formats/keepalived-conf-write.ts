@@ -60,10 +60,10 @@ function refuseLooseBlocks(nodes: readonly KeepalivedNode[]): void {
 }
 
 function wordText(word: string, first: boolean): string {
-  if (/["\r\n\0]/.test(word)) throw unwritable(FORMAT, `\`${word}\``, 'a word has no double quote or line break');
+  if (/["\r\n\0]/.test(word)) throw unwritable(FORMAT, 'a value', 'a word has no double quote or line break');
   // A first word that starts with one of these is a condition, a definition or a generator, not text.
   const special = first && /^[@$~]/.test(word);
   if (word !== '' && !special && !/[\s{}#!\\]/.test(word)) return word;
-  if (word.endsWith('\\')) throw unwritable(FORMAT, `\`${word}\``, 'a quoted word cannot end with a backslash');
+  if (word.endsWith('\\')) throw unwritable(FORMAT, 'a value', 'a quoted word cannot end with a backslash');
   return `"${word}"`;
 }

@@ -185,3 +185,8 @@ export function objectName({ kind, key }: Pick<CloudObject, 'kind' | 'key'>): st
 function inDomain(names: readonly string[]): string {
   return (names.length > 1 && names[0] === 'Default' ? names.slice(1) : names).join('/');
 }
+
+/** Equal for names that Keystone cannot tell apart: its collation, utf8mb3_general_ci, ignores case and Latin accents. */
+export function foldedName(name: string): string {
+  return name.replaceAll(/[\u00C0-\u021F\u1E00-\u1EF9]/g, (letter) => letter.normalize('NFD').charAt(0)).toLowerCase();
+}

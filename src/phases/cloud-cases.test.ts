@@ -129,6 +129,12 @@ it.each([
   expect(cloud.changes).toEqual([]);
 });
 
+it.each(['users', 'projects'])('does not replace %s whose spelling changes in case or accents', async (kind) => {
+  await apply(`${kind}:\n  jose: {}`);
+  expect(await refusal(`${kind}:\n  José: {}`)).toMatch(/^2: .*José differs from the existing jose/);
+  expect(await plan(`${kind}:\n  jose: {}`)).toEqual([]);
+});
+
 it.each(['users:\n  anna: {}', 'projects:\n  p: { users: { anna: member } }', 'groups:\n  g: { users: [anna] }'])(
   'does not take a user of another domain for a new one: %j',
   async (text) => {

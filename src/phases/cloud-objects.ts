@@ -20,6 +20,7 @@ import type { CloudPlan } from '../operations/cloud/grace.ts';
 import type { ConversionGuard } from '../operations/cloud/maker.ts';
 import { markOf } from '../operations/cloud/mark.ts';
 import { refuseNamesakes } from '../operations/cloud/namesakes.ts';
+import { refuseRespellings } from '../operations/cloud/respellings.ts';
 import { planObjects } from '../operations/cloud/plan.ts';
 import { readCloud, readWholeCloud } from '../operations/cloud/read.ts';
 import type { CloudFound } from '../operations/cloud/read.ts';
@@ -174,6 +175,7 @@ async function withCloud<T>(work: CloudWork, act: (open: Open) => Promise<T>): P
     const reader = { session, mark: markOf(owner), signal };
     const { wanted, ids, ...read } = await answered(work, async () => readCloud(reader, work.wanted, given));
     refuseNamesakes(wanted, read.found);
+    refuseRespellings(wanted, read.found);
     const found = withGiven(read.found, { given, wanted: rightsIn(wanted) });
     const plan = await answered(work, async () => reviewedPlan({ ...reader, wanted, found, given, graceDays, clock }));
     return act({ client, session, ids, wanted, found, ...plan });

@@ -1,5 +1,6 @@
 // Mistakes in courses: names that cannot be one student's account, an end date in the past, a roster without a grace
 // period. What earlier releases deployed from an inline list is a warning there, and critical in a roster. Pure.
+import { foldedName } from '../../model/cloud-objects.ts';
 import { formatPosition } from '../../model/error.ts';
 import { entriesOf } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';
@@ -31,7 +32,7 @@ export function studentMistakes(files: readonly CloudFile[]): readonly (Hit & { 
   const accounts = new Map<string, Listed>();
   return files.flatMap(listedIn).flatMap((student) => {
     const { file, path, course, domain, name } = student;
-    const account = `${domain}/${name.toLowerCase()}`;
+    const account = `${domain}/${foldedName(name)}`;
     const mistake = nameMistake(student) ?? sharedAccount(student, accounts.get(account));
     accounts.set(account, student);
     const severity = file.rosterCourses?.includes(course) === true ? 'critical' : 'warning';
@@ -119,7 +120,7 @@ function sharedAccount({ name, course, file }: Listed, other: Listed | undefined
   }
   return {
     ...(sameList ? { severity: 'critical' } : {}),
-    message: `${JSON.stringify(name)} and ${JSON.stringify(other.name)} at ${where} are one user to Keystone, which ignores case.`,
+    message: `${JSON.stringify(name)} and ${JSON.stringify(other.name)} at ${where} are one user to Keystone, which ignores case and accents.`,
     remediation: 'Use one spelling for one student, and different names for two.',
   };
 }

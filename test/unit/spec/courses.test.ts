@@ -61,6 +61,7 @@ it.each([
   ['[\n      kim\n      lee ]', /^warning.*"kim lee" spans several lines/],
   [`[${'\n      20270001'.repeat(40)} ]`, /^critical.*comma after each name/],
   ['[김민준, 이서연, 김민준]', /^warning.*"김민준" is listed twice/],
+  ['[jose, josé]', /^critical.*one user to Keystone/],
   ['[kim, Kim]', /^critical.*one user to Keystone/],
   ['[kim] }\n    db: { until: 2027-07-31, students: [Kim]', /^warning.*one user to Keystone/],
   ['[admin]', /^warning.*reserved/],

@@ -48,7 +48,7 @@ export function readRoster(bytes: Uint8Array, roster: Roster): readonly RosterEn
     requireAligned(row, table, at);
     return { name: validName(row.cells[table.index] ?? '', at), at };
   });
-  if (roster.headerLine === undefined) requireOnlyTitles(table, entries, file);
+  if (roster.headerLine === undefined) requireOnlyTitles(table, file);
   if (entries.length === 0) throw noStudents(file);
   return entries;
 }
@@ -88,21 +88,13 @@ function validName(cell: string, at: Position): string {
 }
 
 /** Sorting a whole sheet moves students above its header, where they must not pass for titles. */
-function requireOnlyTitles({ rows, header, index }: Table, entries: readonly RosterEntry[], file: string): void {
+function requireOnlyTitles({ rows, header, index }: Table, file: string): void {
   if (header === undefined) return;
-  const titlesStandOut = filled(header) > 1 && !entries.some(({ name }) => name.includes(' '));
-  const doubtful = rows.find((row) => {
-    const cell = row.cells[index]?.trim() ?? '';
-    return row.line < header.line && cell !== '' && !(titlesStandOut && filled(row) === 1 && cell.includes(' '));
-  });
+  const doubtful = rows.find(({ line, cells }) => line < header.line && (cells[index]?.trim() ?? '') !== '');
   if (doubtful === undefined) return;
   throw rosterError(
     { file, line: doubtful.line },
     'This row is above the header, and could be a title or a student.',
     `Move students below the header. If only titles are above it, add headerLine: ${header.line} to students.`,
   );
-}
-
-function filled({ cells }: Row): number {
-  return cells.filter((cell) => cell.trim() !== '').length;
 }
