@@ -74,6 +74,7 @@ class Simulation {
             : this.boots[host],
         qemuProcesses: async (host) => this.guests[host],
         powerLog: async () => this.commands ?? Promise.reject(new Error('no log')),
+        endYielding: async () => undefined,
       },
       startWorkload: async (round) => {
         const run = async () => ({ code: 0, stdout: '1\n2\n3\n', stderr: '', ...this.rows.get(round) });

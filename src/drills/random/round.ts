@@ -60,7 +60,7 @@ export function notHealthy(problems: readonly string[]): HastackError {
   });
 }
 
-async function awaitRecovery({ clock, signal, now, say }: Stage, plan: Round): Promise<Recovery> {
+async function awaitRecovery({ clock, signal, now, say, twins }: Stage, plan: Round): Promise<Recovery> {
   const symptoms = (): readonly string[] => [...plan.watch.problems(), ...plan.workload.problems()];
   let problems: readonly string[] = [];
   let reported = now();
@@ -69,6 +69,8 @@ async function awaitRecovery({ clock, signal, now, say }: Stage, plan: Round): P
   await clock.sleep(POLL_MS, signal);
   const deadlineMs = plan.recoverySeconds * 1000 - POLL_MS;
   const healthy = await until({ clock, signal, deadlineMs, periodMs: POLL_MS }, async () => {
+    // A booting twin yields the CPUs to keep outage times accurate. Here only the recovery time is judged.
+    await twins.endYielding();
     // Health checks take CPU from hosts that are starting, so they wait until the clients are served.
     problems = symptoms();
     if (problems.length === 0) problems = [...(await plan.health(signal)).problems, ...plan.watch.problems()];

@@ -8,6 +8,7 @@ import { fillableMemory, qemuProcesses } from '../../lab/inspect.ts';
 import { type PowerCommand, readPowerLog } from '../../lab/power-log.ts';
 import { hasOwnKernel } from '../../lab/prepare.ts';
 import { initOf } from '../../lab/twin.ts';
+import { endYielding } from '../../lab/yielding.ts';
 import type { RandomFault } from '../../model/random-drill.ts';
 import { sh } from '../../remote/shell.ts';
 import type { Fault } from '../faults/fault.ts';
@@ -29,6 +30,8 @@ export interface Twins {
   readonly bootOf: (host: string) => Promise<number | undefined>;
   readonly qemuProcesses: (host: string) => Promise<readonly string[] | undefined>;
   readonly powerLog: () => Promise<readonly PowerCommand[]>;
+  /** Gives booting twins normal CPU priority. */
+  readonly endYielding: () => Promise<void>;
 }
 
 /** A timer runs this much longer than its fault, because an injection may take a minute. */
@@ -41,6 +44,7 @@ export function labTwins(lab: Lab): Twins {
     bootOf: async (host) => initOf(lab, host),
     qemuProcesses: async (host) => qemuProcesses(lab, host),
     powerLog: async () => readPowerLog(lab),
+    endYielding: async () => endYielding(lab),
   };
 }
 
