@@ -138,7 +138,7 @@ describe('the program', () => {
     expect(readFileSync(join(root, 'asked.yaml'), 'utf8')).toMatch(
       /^cluster: attic$[^]*public: .*192\.168\.7\.9, name: cloud\.example\.org[^]* two: +\{.*192\.168\.7\.22 /m,
     );
-    expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients']);
+    expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients', 'spec.protection-off', 'spec.protection-off']);
   }, 60_000);
 
   it('asks somebody with eight servers what they are for, and for two networks', async () => {
@@ -165,7 +165,7 @@ describe('the program', () => {
       ['short name', ''],
     ]);
     expect(said).toContain('wrote eight.yaml (3 servers run the cloud and keep its data, 5 run instances)');
-    expect(await foundIn('eight.yaml')).toEqual(['spec.no-recipients']);
+    expect(await foundIn('eight.yaml')).toEqual(['spec.no-recipients', 'spec.protection-off', 'spec.protection-off']);
   }, 60_000);
 
   it('leaves nothing behind when it is stopped while it asks', async () => {
