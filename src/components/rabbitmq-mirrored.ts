@@ -9,6 +9,7 @@ import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
 import {
+  beforeClients,
   isMirrored,
   mirroredDirectory,
   mirroredGroup,
@@ -30,8 +31,6 @@ const UNIT = `unit:${NAME}`;
 const COOKIE_SECRET = 'rabbitmq/cookie';
 const DATA = { name: SERVICE, owner: SERVICE } as const;
 const NODE = 'rabbit@localhost';
-/** Before its clients, among whose tries it took two minutes to start; after the database. */
-const NICE = '-5';
 /** Seconds. */
 const START_TIMEOUT = 300;
 const STOP_TIMEOUT = 120;
@@ -121,7 +120,7 @@ function unitFiles(ctx: HostContext): readonly Resource[] {
       path: '/etc/systemd/system/rabbitmq-server.service.d/hastack.conf',
       overrideAs: 'rabbitmq-server.service',
       format: 'systemd',
-      tree: { Unit: AFTER_EPMD, Service: { ExecStartPre: takeOver(DATA), Nice: NICE } },
+      tree: { Unit: AFTER_EPMD, Service: { ExecStartPre: takeOver(DATA), ...beforeClients(ctx.cluster) } },
       notifies: [UNIT],
     }),
   ];

@@ -12,7 +12,7 @@ it.each([
   ['a strict run', { lab: true, tolerance: 1, cluster: cloud }, false, 5000],
   ['real servers', { lab: false, tolerance: 1, cluster: cloud, ownKernels: true }, false, 5000],
   ['controllers without Nova', { lab: true, tolerance: 3, cluster: identity }, false, 1000],
-  ['twins with their own kernel', { lab: true, tolerance: 1, cluster: identity, ownKernels: true }, true, 1000],
+  ['twins with their own kernel', { lab: true, tolerance: 1, cluster: identity, ownKernels: true }, true, 10_000],
 ])('limits the load of %s', (_name, hosts, slow, period) => {
   expect([isShortOfCpu(hosts), healthPeriodMs(hosts)]).toEqual([slow, period]);
 });

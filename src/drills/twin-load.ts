@@ -13,7 +13,7 @@ export function isShortOfCpu({ lab, ownKernels, tolerance, cluster }: Hosts): bo
 
 /** The pause between health checks while a failed part returns. Those of a whole cloud take seconds of CPU. */
 export function healthPeriodMs(hosts: Hosts): number {
-  if (!('nova' in hosts.cluster.services)) return 1000;
+  if (!('nova' in hosts.cluster.services)) return isShortOfCpu(hosts) ? 10_000 : 1000;
   return isShortOfCpu(hosts) ? 20_000 : 5000;
 }
 

@@ -107,6 +107,11 @@ it('keeps resync rates within the limits of drbdadm and of a hard disk', () => {
   expect(fast.fileOf('srv1', '/etc/drbd.d/mirror.res')).toMatch(/c-max-rate 4096M;\s+c-min-rate 10M;/);
 });
 
+it("does not let RabbitMQ's start take the CPU from Keystone", () => {
+  for (const unit of ['keystone', 'rabbitmq-server'])
+    expect(fileOf('srv1', `/etc/systemd/system/${unit}.service.d/hastack.conf`)).toContain('Nice=-5');
+});
+
 it("keeps Keystone's last cache in use on a busy survivor", () => {
   expect(fileOf('srv1', '/etc/keystone/keystone.conf')).toContain('memcache_dead_retry = 3\n');
   expect(fileOf('srv1', '/etc/systemd/system/memcached.service.d/hastack-priority.conf')).toContain('Nice=-10');

@@ -1,6 +1,7 @@
 // Keystone: identity, active on every control host behind the VIPs. Fernet keys are hastack's secrets, the same
 // on all hosts, so a token of one is good at all. First-time set-up (schema, administrator) is repeated safely.
 // Manual: https://docs.openstack.org/keystone/2025.1/admin/
+import type { ConfigTree } from '../../formats/config-tree.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
@@ -17,6 +18,7 @@ import { fasterChecks, silentServer } from '../shared/balancer.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { wsgiProgram } from '../oslo/wsgi-program.ts';
+import { beforeClients } from '../shared/mirror.ts';
 import { keystoneBackup } from './backup.ts';
 import {
   CREDENTIAL_KEYS,
@@ -125,11 +127,16 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       path: '/etc/systemd/system/keystone.service.d/hastack.conf',
       overrideAs: 'keystone.service',
       format: 'systemd',
-      tree: uwsgiUnit({ name: 'keystone', ini: UWSGI_INI }),
+      tree: keystoneUnit(ctx),
       notifies: [UNIT],
     }),
     unit('keystone', { group: 'keystone' }),
   ];
+}
+
+function keystoneUnit({ cluster }: ClusterContext): ConfigTree {
+  const tree = uwsgiUnit({ name: 'keystone', ini: UWSGI_INI });
+  return { ...tree, Service: { ...tree['Service'], ...beforeClients(cluster) } };
 }
 
 /** Of what is encrypted in the database. Never rotated: every row would have to be encrypted anew first. */

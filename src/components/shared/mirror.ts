@@ -173,3 +173,11 @@ ${sh`echo ${`Pacemaker does not start ${title}`} >&2`}; exit 1
 export function beforeOtherWork(cluster: Pick<Cluster, 'services'>): Readonly<Record<string, string>> {
   return hasMirror(cluster) ? { Nice: '-10' } : {};
 }
+
+/**
+ * The same for RabbitMQ and Keystone: after the database, but before their clients, whose retries slow RabbitMQ's start.
+ * They rank equally, or that start takes the CPU from logins.
+ */
+export function beforeClients(cluster: Pick<Cluster, 'services'>): Readonly<Record<string, string>> {
+  return hasMirror(cluster) ? { Nice: '-5' } : {};
+}
