@@ -50,8 +50,13 @@ async function showPlan(call: Call<PlanFlags>, spec: string): Promise<number> {
     import('../render/plan.ts'),
     import('../render/style.ts'),
   ]);
-  const planned = await planFlow(prepared.input);
   const { flags, world, color } = call;
+  const planned = await planFlow({
+    ...prepared.input,
+    emit: (event) => {
+      if (event.event === 'warning') world.stderr.write(`warning: ${event.message}\n`);
+    },
+  });
   const { plan, cloud } = planned;
   if (flags.json) {
     world.stdout.write(

@@ -24,6 +24,7 @@ import { managerResources } from './ceph/managers.ts';
 import { monitorRecovery } from './ceph/recovery.ts';
 import { METRICS_PORT, managerDropIn, metricsFiles, wantsMetrics } from './ceph/metrics.ts';
 import { askMonitor, monitorGroup, monitorUnit } from './ceph/monitors.ts';
+import { COUNT_OSDS } from './ceph/osd-map.ts';
 import { RESTARTS } from './ceph/units.ts';
 
 export default component({
@@ -59,6 +60,11 @@ export default component({
 echo "$status"; case "$status" in *'"leader"'* | *'"peon"'*) ;; *) false ;; esac`,
     },
   ],
+  hosted: {
+    noun: 'OSD',
+    count: COUNT_OSDS,
+    fix: () => 'drain its OSDs with `ceph osd out`; stop and purge them once `ceph osd safe-to-destroy` agrees',
+  },
   recovery: monitorRecovery,
   failure: monitorFailure,
 });

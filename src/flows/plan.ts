@@ -9,6 +9,7 @@ import { desiredOf } from '../phases/desired.ts';
 import { NO_RENEWAL, WHAT_IS_DUE, identityWish, keptIdentity } from '../phases/identity.ts';
 import { stateElsewhere, stateIsElsewhere } from '../phases/missing-state.ts';
 import { observe } from '../phases/observation.ts';
+import { removedHostRefusals } from '../phases/removed-hosts.ts';
 import type { RunInput } from '../phases/run.ts';
 import { resourceKinds } from '../resources/registry.ts';
 
@@ -28,7 +29,12 @@ export async function planFlow(input: RunInput): Promise<PlanResult> {
   try {
     const elsewhere = secrets === undefined ? await stateElsewhere(cluster.name, connections.sessions) : undefined;
     if (elsewhere !== undefined) throw stateIsElsewhere(elsewhere, cluster.name);
-    const planned = await planCluster({ kinds: resourceKinds, random, ...stop }, desired, connections);
+    const read = await planCluster({ kinds: resourceKinds, random, ...stop }, desired, connections);
+    const removed = await removedHostRefusals(
+      { cluster, deployed, sessions: connections.sessions, emit, ...stop },
+      read,
+    );
+    const planned = { ...read, plan: { ...read.plan, refusals: [...read.plan.refusals, ...removed] } };
     emit(planReady(planned.plan));
     if (input.limit !== undefined) return planned;
     const work = cloudWorkOf({ input, context: { cluster, deployed, identity } });

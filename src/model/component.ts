@@ -259,6 +259,15 @@ export interface Manager {
   readonly nodeReplacement: (ctx: ClusterContext, host: string) => Recovery | undefined;
 }
 
+/** Objects that are tied to one host. It cannot leave the spec while it has any. */
+export interface Hosted {
+  readonly noun: string;
+  /** A read-only script for any member. Prints one `HOST COUNT` per line, or fails. */
+  readonly count: string;
+  /** Completes "Put HOST back and". */
+  readonly fix: (host: string) => string;
+}
+
 /** A component is deployed in steps, in this order; a step is finished on all hosts before the next starts. */
 export type ComponentStep =
   /** `inTurn`: one host after the other, as long as all goes well. */
@@ -318,6 +327,7 @@ export interface Component {
    * `recovery` does. Nothing of it may touch the data of the others.
    */
   readonly replacement?: (ctx: ClusterContext, host: string) => Recovery;
+  readonly hosted?: Hosted;
   /** What of it belongs into a backup of the cluster, and how it is brought back. */
   readonly backup?: (ctx: ClusterContext) => Backup;
   /** One rule for the whole component, or one for each of its parts that fails in its own way. */

@@ -5,6 +5,8 @@ import type { Resource } from '../../model/resource.ts';
 import { managedHeader } from '../../formats/managed-header.ts';
 import { file } from '../../resources/file.ts';
 
+export const HOSTS_FILE = '/etc/hosts';
+
 export function hostsFile(ctx: HostContext): Resource {
   const lines = [
     '127.0.0.1 localhost',
@@ -13,7 +15,7 @@ export function hostsFile(ctx: HostContext): Resource {
     ...ctx.cluster.hosts.map((host) => `${internalAddress(ctx, host.name)} ${host.name}`),
     ...ctx.cluster.vips.flatMap((vip) => (vip.dnsName === undefined ? [] : [`${vip.address} ${vip.dnsName}`])),
   ];
-  return file({ path: '/etc/hosts', content: `${managedHeader('#')}${lines.join('\n')}\n`, guarded: true });
+  return file({ path: HOSTS_FILE, content: `${managedHeader('#')}${lines.join('\n')}\n`, guarded: true });
 }
 
 /** The internal address, or the management address of a host that has no other (an arbiter). */

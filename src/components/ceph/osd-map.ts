@@ -33,6 +33,12 @@ for node in tree["nodes"]:
         for osd in node["children"]:
             print("kept", osd, nodes[osd]["status"], uuids.get(osd, "-"))`;
 
+/** `srv1 4` for each host of the CRUSH map. */
+export const COUNT_OSDS = `timeout 30 ceph osd tree --format json </dev/null | python3 -c 'import json, sys
+for node in json.load(sys.stdin)["nodes"]:
+    if node["type"] == "host":
+        print(node["name"], len(node["children"]))'`;
+
 /** `held 3`, `disk /dev/sdb <uuid> named`. A rule names all disks but those that it excepts. */
 export function readDisks(devices: DiskChoice): string {
   return `${LABEL}

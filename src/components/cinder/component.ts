@@ -114,6 +114,12 @@ export default component({
     answersOnHost(ctx, 'Cinder API', { endpoint, unit: API }),
     ...WORKERS.map(({ id, title }) => (moves(ctx, id) ? movingVolumeHealth(title) : workerHealth(ctx, title, id))),
   ],
+  hosted: {
+    noun: 'volume',
+    // Any member of a cluster manages that cluster's volumes.
+    count: `timeout 30 mariadb -N -e "SELECT SUBSTRING_INDEX(host, '@', 1), COUNT(*) FROM cinder.volumes WHERE deleted = 0 AND cluster_name IS NULL GROUP BY 1"`,
+    fix: () => 'move its volumes with `openstack volume migrate`',
+  },
   failure: cinderFailure,
 });
 

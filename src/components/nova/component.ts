@@ -82,6 +82,11 @@ export default component({
     workerHealth(ctx, 'Nova scheduler', SCHEDULER),
     ...reportsHealth(ctx),
   ],
+  hosted: {
+    noun: 'instance',
+    count: 'timeout 30 mariadb -N -e "SELECT host, COUNT(*) FROM nova.instances WHERE deleted = 0 GROUP BY host"',
+    fix: (host) => `move its instances with \`hastack maintenance ${host}\`, or evacuate them if it is down`,
+  },
   failure: novaFailure,
 });
 
