@@ -1,6 +1,9 @@
 // Every host has a management address, and every member of a service the addresses that service uses.
-import type { Cluster, NetworkUse } from '../../model/cluster.ts';
-import { hostNamed } from '../../model/cluster.ts';
+// Critical, because the host's configuration cannot be rendered without them.
+import type { Cluster, NetworkUse, Role } from '../../model/cluster.ts';
+import { hostNamed, hostsWithRole } from '../../model/cluster.ts';
+import { shareAddress } from '../../model/mirror-share.ts';
+import { volumeStore } from '../../model/volume-store.ts';
 import { own } from '../lookup.ts';
 import type { Hit } from './rule.ts';
 import { membersOf, specRule } from './rule.ts';
@@ -14,6 +17,8 @@ const NEEDS: Readonly<Record<string, readonly NetworkUse[]>> = {
   haproxy: ['internal'],
   keepalived: ['internal'],
   keystone: ['internal'],
+  drbd: ['replication'],
+  exporters: ['internal'],
 };
 
 /** Without a network of their own copies go where replication goes. */
@@ -43,7 +48,7 @@ export default specRule({
       ),
     );
     const misspelt = misspeltNetworks(spec);
-    const missing = [...needed, ...served].flatMap(({ host, use, why }) => {
+    const missing = [...needed, ...served, ...agentNeeds(cluster)].flatMap(({ host, use, why }) => {
       const network = cluster.uses[use];
       if (network === undefined || own(spec.networks, network) === undefined || misspelt.has(network)) return [];
       const has = own(hostNamed(cluster, host)?.addresses, network) !== undefined;
@@ -61,3 +66,24 @@ export default specRule({
     }));
   },
 });
+
+/** Agents and storage clients, which the `hosts` of their service does not list. */
+function agentNeeds(cluster: Cluster): readonly Need[] {
+  const withRole = (service: string, ...roles: readonly Role[]): readonly string[] =>
+    service in cluster.services ? hostsWithRole(cluster, ...roles).map(({ name }) => name) : [];
+  const cephClients = cluster.existingCeph === undefined ? withRole('ceph', 'control', 'compute') : [];
+  const nfsClients = shareAddress(cluster) === undefined ? [] : withRole('drbd', 'compute');
+  const nfsServers = shareAddress(cluster) === undefined ? [] : (membersOf(cluster, 'drbd') ?? []);
+  const cinder = membersOf(cluster, 'cinder') ?? [];
+  return [
+    ...needs(withRole('nova', 'compute'), 'internal', 'nova-compute'),
+    ...needs(withRole('neutron', 'network', 'compute'), 'tunnel', 'Open vSwitch'),
+    ...needs(cephClients, 'storage', 'the Ceph client'),
+    ...needs([...nfsServers, ...nfsClients], 'storage', 'the NFS share'),
+    ...needs(volumeStore(cluster) === 'lvm' ? cinder : [], 'storage', 'the iSCSI target'),
+  ];
+}
+
+function needs(hosts: readonly string[], use: NetworkUse, user: string): readonly Need[] {
+  return hosts.map((host) => ({ host, use, why: `${user} uses it` }));
+}
