@@ -3,30 +3,36 @@
 import { S_BAR, intro, log, select, text } from '@clack/prompts';
 import { HastackError } from '../model/error.ts';
 import { NOTHING_GIVEN, QUESTIONS, applies, takeAnswer } from '../spec/wizard/answers.ts';
-import { KEYS } from '../spec/wizard/question.ts';
+import { FLAGS, KEYS } from '../spec/wizard/question.ts';
 import type { Given, Key } from '../spec/wizard/question.ts';
 import { flagName } from './help.ts';
 import { unlessStopped } from './init-questions.ts';
 
 export type CloudFlags = Readonly<Partial<Record<Key, string>>>;
 
-/** HastackError `usage` for the first flag that is wrong, or that nobody asks for beside the others. */
-export async function answersFor(flags: CloudFlags, asks: boolean): Promise<Given> {
+/**
+ * HastackError `usage` for the first flag that is wrong, missing, or that nobody asks for beside the others.
+ * `seen`: what --from-hosts found; flags override it.
+ */
+export async function answersFor(flags: CloudFlags, asks: boolean, seen: CloudFlags = {}): Promise<Given> {
   if (asks) intro('A new cloud. Enter takes what is shown, Ctrl-C ends this.');
   let given = NOTHING_GIVEN;
   for (const key of KEYS) {
-    const asked = asks && flags[key] === undefined && applies(key, given);
-    given = { ...given, [key]: asked ? await ask(key, given) : settled(key, flags[key], given) };
+    const answer = flags[key] ?? (applies(key, given) ? seen[key] : undefined);
+    // Looking at servers does not reveal a NAS.
+    const open = answer === undefined || (key === 'disks' && flags.disks === undefined);
+    const asked = asks && open && applies(key, given);
+    given = { ...given, [key]: asked ? await ask(key, given, answer) : settled(key, answer, given) };
     const told = asks && applies(key, given) ? (QUESTIONS[key].tells?.(given) ?? []) : [];
     if (told.length > 0) log.info(told.join('\n'));
   }
   return given;
 }
 
-async function ask(key: Key, given: Given): Promise<string> {
+async function ask(key: Key, given: Given, seen: string | undefined): Promise<string> {
   const { asks, help, usual, choices } = QUESTIONS[key];
   const message = [asks, help ?? []].flat().map((line) => (typeof line === 'string' ? line : line(given)));
-  const initialValue = usual(given);
+  const initialValue = seen ?? usual?.(given) ?? '';
   const answer =
     choices === undefined
       ? await text({
@@ -45,14 +51,23 @@ async function ask(key: Key, given: Given): Promise<string> {
 
 function settled(key: Key, answer: string | undefined, given: Given): string {
   const flag = flagName(key);
+  const { needs, usual } = QUESTIONS[key];
   if (answer !== undefined && !applies(key, given)) {
     throw new HastackError({
       code: 'usage',
       message: `${flag} has no effect beside the other answers`,
-      hint: 'leave it out',
+      hint: needs === undefined ? 'leave it out' : `it needs ${needs}`,
     });
   }
   const taken = takeAnswer(key, answer, given);
   if ('value' in taken) return taken.value;
+  if (answer === undefined && usual === undefined) {
+    const { placeholder, brief } = FLAGS[key];
+    throw new HastackError({
+      code: 'usage',
+      message: `${flag} is missing (${brief})`,
+      hint: `add ${flag} ${placeholder}`,
+    });
+  }
   throw new HastackError({ code: 'usage', message: `${flag}: ${taken.wrong}`, hint: taken.write });
 }

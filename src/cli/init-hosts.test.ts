@@ -32,3 +32,8 @@ it('writes the servers as they are, and lets a flag say otherwise', async () => 
   expect(text).toMatch(/^ +ceph: .*rotational: false/m);
   expect(world.printed.out).toContain('node0 runs the cloud with 256 GiB, node3 instances with 64');
 });
+
+it('does not mistake what it found for a flag without effect', async () => {
+  const world = fakeWorld();
+  expect(await runCli(['init', '--from-hosts', '127.0.0.1'], world), world.printed.err).toBe(0);
+});

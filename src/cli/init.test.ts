@@ -49,7 +49,36 @@ describe.each([
   });
 });
 
+async function starterCloud(words: string) {
+  return checkSpec((await hastack('init', '-o', '-', ...words.split(' '))).out, 'cluster.yaml').cloud;
+}
+
+describe('the starter cloud', () => {
+  it("routes a first project to the public network, avoids the site's addresses and downloads nothing", async () => {
+    const cloud = await starterCloud('--network 192.168.100.0/24');
+    expect(cloud).toHaveProperty('projects.demo.routers.gate.external', 'public');
+    expect(cloud).toHaveProperty('projects.demo.networks.lan.cidr', '172.20.100.0/24');
+    expect(cloud).toHaveProperty(['flavors', 'm1.small', 'disk'], 20);
+    expect(cloud).not.toHaveProperty('images');
+  });
+
+  it('takes no address from a tiny floating range', async () => {
+    expect((await starterCloud('--floating 10.10.1.50-51'))?.projects?.['demo']).not.toHaveProperty('routers');
+  });
+
+  it('boots instances from volumes on a NAS', async () => {
+    const cloud = await starterCloud('--disks nfs --nfs-images 10.10.1.50:/a --nfs-volumes 10.10.1.50:/b');
+    expect(cloud?.flavors?.['m1.small']).not.toHaveProperty('disk');
+  });
+});
+
 describe('init', () => {
+  it('ends with what is off, on standard error if it prints the spec', async () => {
+    const list = /^still off:\n {2}Instance HA is off[^]*Alerting is off[^]*Backups are off/m;
+    expect((await hastack('init')).out).toMatch(list);
+    expect((await hastack('init', '-o', '-')).err).toMatch(list);
+  });
+
   it('leaves the data to a Ceph that is there, and check says which files it needs', async () => {
     const { out, disk } = await hastack('init', '--servers', '5', '--disks', 'existing', '--yes');
     expect(out).toContain('3 servers run the cloud, 2 run instances');
@@ -73,6 +102,21 @@ describe('init', () => {
     ['--vip 10.10.1.12', '--vip: 10.10.1.12 is the address of srv2'],
     ['--external none --gateway 10.0.0.1', '--gateway has no effect'],
     ['--data-interface eno2', '--data-interface has no effect'],
+    ['--external-interface eno1', 'a VLAN such as eno1.120'],
+    ['--servers 2 --bmc-addresses 10.10.9.1-2', 'it needs three or more servers, or --layout drbd-pair'],
+    ['--servers 2 --layout drbd-pair', '--quorum-device is missing'],
+    ['--servers 2 --layout drbd-pair --quorum-device none', '--bmc-addresses: a DRBD pair needs BMCs'],
+    ['--bmc-addresses 10.10.1.11-13', '10.10.1.11 is the address of srv1'],
+    ['--bmc-addresses 10.10.9.1-2', '2 addresses for 3 servers'],
+    ['--bmc-addresses 10.10.1.21-23 --floating 10.10.1.20-99', 'the address of a BMC'],
+    ['--disks nfs', '--nfs-images is missing'],
+    ['--disks nfs --nfs-images nfs://nas/a', 'is not an NFS export'],
+    ['--disks nfs --nfs-images nas:/a --nfs-volumes nas:/a/', 'is the export for images'],
+    ['--mail ops@example.org', '--mail-server is missing'],
+    ['--mail ops@example.org --mail-server mail:70000', 'is not a server with its port'],
+    ['--mail-server mail:25', 'it needs --mail'],
+    ['--project nova', 'nova is reserved'],
+    ['--project service', 'service is reserved'],
     ['--preset ceph --servers 3', '--servers has no effect with --preset'],
   ])('refuses %s', async (words, says) => {
     const { code, err, disk } = await hastack('init', ...words.split(' '));
@@ -86,6 +130,7 @@ describe('init', () => {
     expect(JSON.parse((await hastack('init', '--json')).out)).toEqual({
       preset: 'three-controllers',
       file: 'cluster.yaml',
+      off: expect.arrayContaining([expect.objectContaining({ message: 'Backups are off.' })]),
     });
   });
 });

@@ -1,6 +1,5 @@
 // hastack init: writes a commented spec of a cloud. Asks when a person sits at the terminal; flags answer as well, and
 // what nobody answered is an example. Never overwrites a file: exit 1, and the file stays as it was.
-import { indent, table } from '../lib/text.ts';
 import { HastackError } from '../model/error.ts';
 import { quote } from '../remote/shell.ts';
 import { FLAGS, KEYS } from '../spec/wizard/question.ts';
@@ -29,9 +28,10 @@ export const initCommand = command<InitFlags>({
   usage:
     '[--servers NUMBER ... | --from-hosts [USER@]HOST,… | --preset NAME | --from-packstack FILE | --from-kolla FILE --inventory FILE] [-o FILE]',
   description: [
-    'Asks how many servers there are, what they are for, their networks and disks, and writes the spec of a cloud whose',
-    'instances answer from outside. Flags answer beforehand; with --yes, --json or without a terminal nothing is asked, and',
-    'addresses that are not given are examples to edit. With --preset it writes another topology, to be completed by hand.',
+    'Asks about servers, networks, BMCs, storage and alert mail, writes the spec of a cloud with flavors, a public network',
+    'and a first project, and lists the protections that are still off. Flags answer beforehand; with --yes, --json or without',
+    'a terminal nothing is asked, addresses that are not given are examples to edit, and fencing and alerts need their flags.',
+    'With --preset it writes another topology, to be completed by hand.',
     'With --from-hosts it discovers host names, networks, NICs and disks over SSH.',
     'With --from-packstack or --from-kolla it imports their configuration, and lists settings that are missing, have no',
     'counterpart here, or are wrong. An existing file is never overwritten.',
@@ -43,6 +43,8 @@ export const initCommand = command<InitFlags>({
       command: 'hastack init --servers 3 --network 192.168.7.0/24 --yes',
       does: 'three servers in that network',
     },
+    { command: 'hastack init --bmc-addresses 10.10.9.11-13 --yes', does: 'with fencing and instance HA' },
+    { command: 'hastack init --servers 2 --layout drbd-pair', does: 'two servers with failover; asks the rest' },
     { command: 'hastack init --from-hosts root@10.10.1.11,10.10.1.12', does: 'from what these servers have' },
     { command: 'hastack init --preset load-balancer-pair -o -', does: 'prints another topology' },
     { command: 'hastack init --from-packstack answers.txt', does: 'the cloud that Packstack built from these' },
@@ -104,16 +106,19 @@ async function writeSpec(call: Call<InitFlags>): Promise<void> {
   const { preset, text, says } = await (flags.preset === undefined
     ? cloudSpec(call, asks)
     : presetSpec(flags.preset, call, asks));
+  const off = (await import('../spec/wizard/still-off.ts')).stillOff(text, file);
+  const offText = asTyped((await import('./init-summary.ts')).offText(off), world.env);
   if (file === '-') {
-    world.stdout.write(flags.json ? `${JSON.stringify({ preset, text })}\n` : text);
+    world.stdout.write(flags.json ? `${JSON.stringify({ preset, text, off })}\n` : text);
+    if (!flags.json) world.stderr.write(offText);
     return;
   }
   await world.files.write(file, text, { exclusive: true });
   if (flags.json) {
-    world.stdout.write(`${JSON.stringify({ preset, file })}\n`);
+    world.stdout.write(`${JSON.stringify({ preset, file, off })}\n`);
     return;
   }
-  world.stdout.write(`wrote ${file} (${says.what})\n${asTyped(says.next(quote(file)), world.env)}`);
+  world.stdout.write(`wrote ${file} (${says.what})\n${asTyped(says.next(quote(file)), world.env)}${offText}`);
 }
 
 async function takenOver(flags: InitFlags, cwd: string): Promise<Imported | undefined> {
@@ -153,19 +158,16 @@ interface Written {
 
 async function cloudSpec(call: Call<InitFlags>, asks: boolean): Promise<Written> {
   const seen = await seenFrom(call);
-  // Flags that were not given are there too, undefined.
-  const unasked = Object.entries(seen.answers).filter(([key]) => call.flags[key as Key] === undefined);
-  const flags = { ...call.flags, ...Object.fromEntries(unasked) };
   const { answersFor } = await import('./init-cloud.ts');
-  const { cloudText, shapeOf } = await import('../spec/wizard/text.ts');
-  const { DEFAULT_PRESET } = await import('../spec/presets/names.ts');
-  const given = await answersFor(flags, asks);
+  const { cloudText, presetOf, shapeOf } = await import('../spec/wizard/text.ts');
+  const { nextText } = await import('./init-summary.ts');
+  const given = await answersFor(call.flags, asks, seen.answers);
   const examples = seen.user === undefined ? 'addresses and network cards' : 'VIPs and floating addresses';
   const edit = asks ? '' : `${examples} that you did not give are examples: edit them\n`;
-  const next = (file: string): string => `${edit}next:\n${indent(table(nextSteps(file)))}\n`;
+  const next = (file: string): string => `${edit}${nextText(given, file)}`;
   const notes = seen.notes.map((note) => `look at: ${note}\n`).join('');
   const text = withUser(cloudText(given), seen.user);
-  return { preset: DEFAULT_PRESET, text, says: { what: shapeOf(given), next: (file) => `${notes}${next(file)}` } };
+  return { preset: presetOf(given), text, says: { what: shapeOf(given), next: (file) => `${notes}${next(file)}` } };
 }
 
 async function seenFrom(call: Call<InitFlags>) {
@@ -178,14 +180,6 @@ async function seenFrom(call: Call<InitFlags>) {
 function withUser(text: string, user: string | undefined): string {
   if (user === undefined || user === 'root') return text;
   return text.replace(/^# ssh: \{ user: debian \}.*$/m, () => `ssh: { user: ${user} }`);
-}
-
-function nextSteps(file: string): readonly (readonly string[])[] {
-  return [
-    [`hastack check ${file}`, 'looks for mistakes in it'],
-    [`hastack rehearse ${file}`, 'tries it on this machine, on twins of the servers'],
-    [`hastack check --hosts ${file}`, 'looks at the servers, and changes nothing'],
-  ];
 }
 
 async function presetSpec(preset: string, { flags }: Call<InitFlags>, asks: boolean): Promise<Written> {

@@ -122,6 +122,10 @@ describe('the program', () => {
       ['these are 2 addresses for 3 servers', '\u0015192.168.7.21-23'],
       ['network card', ''],
       ['second network', ''],
+      ['BMC addresses', '192.168.7.31-33'],
+      ['Which protocol', ''],
+      ['BMC user', 'root'],
+      ['disks of instances be kept', ''],
       ['People will find the cloud there', '192.168.7.22'],
       ['is the address of two', '\u0015192.168.7.9'],
       ['find each other there', ''],
@@ -131,14 +135,18 @@ describe('the program', () => {
       ['has the addresses of the servers: write another card, or none', '\u0015eno4'],
       ["router's address", ''],
       ['Free addresses there', ''],
-      ['disks of instances be kept', ''],
+      ['mail address for alerts', 'ops@example.org'],
+      ['SMTP server', ''],
+      ['nothing is not a server with its port', 'mail.example.org:587'],
+      ['SMTP user', ''],
+      ['first project', ''],
       ['short name', 'attic'],
     ]);
     expect(said).toContain('wrote asked.yaml (3 servers that all do everything)');
     expect(readFileSync(join(root, 'asked.yaml'), 'utf8')).toMatch(
       /^cluster: attic$[^]*public: .*192\.168\.7\.9, name: cloud\.example\.org[^]* two: +\{.*192\.168\.7\.22 /m,
     );
-    expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients', 'spec.protection-off', 'spec.protection-off']);
+    expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients', 'spec.alerts-unheard']);
   }, 60_000);
 
   it('asks somebody with eight servers what they are for, and for two networks', async () => {
@@ -153,6 +161,8 @@ describe('the program', () => {
       ['overlaps 10.0.0.0/22', '\u001510.0.8.0/24'],
       ['addresses of the servers in that one', '10.0.8.31-38'],
       ['network card for it', 'enp1s0f1'],
+      ['BMC addresses', ''],
+      ['every empty disk of ctl1, ctl2 and ctl3', ''],
       ['People will find the cloud there', ''],
       ['find each other there', ''],
       ['name in your DNS', ''],
@@ -161,11 +171,31 @@ describe('the program', () => {
       ["router's address", ''],
       ['Free addresses there', '203.0.113.1-99'],
       ['203.0.113.1 is in it, the address of the router', '\u0015203.0.113.50-99'],
-      ['every empty disk of ctl1, ctl2 and ctl3', ''],
+      ['mail address for alerts', ''],
+      ['first project', ''],
       ['short name', ''],
     ]);
     expect(said).toContain('wrote eight.yaml (3 servers run the cloud and keep its data, 5 run instances)');
     expect(await foundIn('eight.yaml')).toEqual(['spec.no-recipients', 'spec.protection-off', 'spec.protection-off']);
+  }, 60_000);
+
+  it('offers the DRBD pair for two servers', async () => {
+    const known =
+      '--names a,b --network 10.0.0.0/24 --addresses 10.0.0.1-2 --interface eno1 --data none --external none';
+    const said = await talk(`$H init -o pair.yaml ${known} --dns-name none --mail none --project none --cluster pair`, [
+      ['How many servers', '2'],
+      ['as a DRBD pair', '\u001B[B'],
+      ['address of a quorum device', '10.0.0.3'],
+      ['BMC addresses', ''],
+      ['a DRBD pair needs BMCs', '10.0.9.1-2'],
+      ['Which protocol', ''],
+      ['BMC user', ''],
+      ['only empty disk', ''],
+      ['People will find the cloud there', ''],
+      ['find each other there', ''],
+      ['One more free address', ''],
+    ]);
+    expect(said).toMatch(/wrote pair\.yaml \(2 servers as a DRBD pair[^]*hastack state bmc pair\.yaml/);
   }, 60_000);
 
   it('leaves nothing behind when it is stopped while it asks', async () => {

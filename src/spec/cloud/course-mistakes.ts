@@ -15,7 +15,7 @@ import type { CloudFile } from './objects.ts';
 /** From Keystone's schema for projects. */
 const LONGEST_PROJECT_NAME = 64;
 
-const SYSTEM_USERS = new Set(['admin', PROBE_USER, ...OPENSTACK_SERVICES.map(({ name }) => name)]);
+export const SYSTEM_USERS = new Set(['admin', PROBE_USER, ...OPENSTACK_SERVICES.map(({ name }) => name)]);
 
 interface Listed {
   readonly file: CloudFile;

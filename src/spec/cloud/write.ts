@@ -18,7 +18,7 @@ type Node = Readonly<Record<string, unknown>>;
 
 /** Of the deployment itself. */
 const SERVICE_PROJECTS = ['service', 'services'];
-const OWN_PROJECTS = ['admin', ...SERVICE_PROJECTS];
+export const OWN_PROJECTS = ['admin', ...SERVICE_PROJECTS];
 const OWN_DOMAINS = ['Default', 'heat', 'heat_user_domain', 'magnum', 'trove'];
 
 export function writeCloud(name: string, found: readonly FoundObject[]): WrittenCloud {

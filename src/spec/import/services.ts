@@ -1,5 +1,5 @@
 // Lines of a spec that both importers write.
-import { word } from '../wizard/text.ts';
+import { word } from '../wizard/word.ts';
 import type { FoundHost, Said } from './found.ts';
 import { namesWith } from './host-names.ts';
 

@@ -6,7 +6,7 @@ import type { Address } from '../../lib/cidr.ts';
 import type { Role } from '../../model/cluster.ts';
 import { contains, nthAddress } from '../addresses.ts';
 import { document } from '../presets/text.ts';
-import { word } from '../wizard/text.ts';
+import { word } from '../wizard/word.ts';
 import type { FoundCloud, FoundVip, Said } from './found.ts';
 import { hostNames } from './host-names.ts';
 

@@ -5,6 +5,8 @@ import * as text from './text.ts';
 
 const BOTH = ['control'] as const;
 
+export const PAIR_AVAILABILITY = text.availability('pacemaker', 'host', { critical: '2min', standard: '3min' });
+
 export const twoNodeDrbd: Preset = {
   name: 'two-node-drbd',
   title: '2 servers with mirrored disks (DRBD), Pacemaker and a quorum device',
@@ -70,7 +72,7 @@ export const twoNodeDrbd: Preset = {
         ],
         ['The arbiter holds no data; any small machine on a third power feed will do.'],
       ),
-      text.availability('pacemaker', 'host', { critical: '2min', standard: '3min' }),
+      PAIR_AVAILABILITY,
       text.options(site, ['horizon: { vip: public }', 'neutron: { backend: ovn }'], {
         host: 'srv1',
         needed: [

@@ -3,10 +3,16 @@ import { z } from 'zod';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
 
-const mailAddress = z
+export const mailAddress = z
   .string()
   .regex(/^[^\s@<>,;"]+@[^\s@<>,;"]+$/)
   .meta({ title: 'a mail address', examples: ['ops@example.org'] });
+
+export const mailServer = z
+  .string()
+  .regex(/^(?:[A-Za-z0-9.-]+|\[[0-9A-Fa-f:]+\]):\d{1,5}$/)
+  .describe('SMTP server. Port 465 uses implicit TLS, other ports STARTTLS.')
+  .meta({ title: 'a mail server with its port', examples: ['mail.example.org:587'] });
 
 const mail = z
   .strictObject({
@@ -15,11 +21,7 @@ const mail = z
       .min(1)
       .describe('Recipients.')
       .meta({ title: 'a list of mail addresses', examples: ['[ops@example.org]'] }),
-    server: z
-      .string()
-      .regex(/^(?:[A-Za-z0-9.-]+|\[[0-9A-Fa-f:]+\]):\d{1,5}$/)
-      .describe('SMTP server. Port 465 uses implicit TLS, other ports STARTTLS.')
-      .meta({ title: 'a mail server with its port', examples: ['mail.example.org:587'] }),
+    server: mailServer,
     from: mailAddress.optional().describe('Sender address; the first of `to` unless given.'),
     user: z
       .string()

@@ -35,7 +35,7 @@ function addressesOf(part: string): readonly string[] | undefined {
 }
 
 /** As short as it can be read again: a range where they follow each other. */
-function addressText(addresses: readonly string[]): string {
+export function addressText(addresses: readonly string[]): string {
   const [first = '', last = first] = [addresses[0], addresses.at(-1)];
   const range = `${first}-${last}`;
   return addresses.length > 1 && addressesIn(range)?.join() === addresses.join() ? range : addresses.join(', ');
@@ -82,6 +82,8 @@ export function takeServerAddresses(answer: string, network: string, servers: nu
 /** An address of a network that nothing has yet. */
 export function takeFree(answer: string, network: string, given: Given): Taken {
   const address = parseAddress(answer);
+  if (freeAddress(network, given) === '' && answer === '')
+    return { wrong: `${network} has no free address left`, write: 'start again with a larger network' };
   if (address?.family !== 4) {
     return { wrong: `${quoted(answer)} is not an address`, write: `write one like ${freeAddress(network, given)}` };
   }
@@ -135,13 +137,22 @@ function owned(given: Given): readonly Owned[] {
   );
   return [
     ...servers,
+    ...(addressesIn(given.bmcAddresses) ?? []).map((address) => ({ address, owner: 'a BMC' })),
+    ...[given.quorumDevice, given.quorumDataAddress].map((address) => ({ address, owner: 'the quorum device' })),
+    ...[given.nfsImages, given.nfsVolumes].map((path) => ({ address: hostOf(path), owner: 'the NFS server' })),
+    { address: given.share, owner: 'the NFS share' },
     { address: given.vip, owner: 'the cloud' },
     { address: given.internalVip, owner: 'the services' },
     { address: given.gateway, owner: 'the router' },
-  ].filter(({ address }) => address !== '');
+  ].filter(({ address }) => parseAddress(address) !== undefined);
 }
 
-function ownerOf(address: string, given: Given): string | undefined {
+/** Of an NFS export. */
+export function hostOf(path: string): string {
+  return path.replace(/:\/.*/, '');
+}
+
+export function ownerOf(address: string, given: Given): string | undefined {
   return owned(given).find((each) => each.address === address)?.owner;
 }
 

@@ -16,10 +16,20 @@ const network = fc.tuple(address, fc.integer({ min: 20, max: 30 })).map(([at, pr
 const range = fc.tuple(address, fc.integer({ min: 0, max: 255 })).map(([from, to]) => `${from}-${to}`);
 const card = fc.constantFrom('eno1', 'eno2', 'eno1.7', 'bond0', 'enp129s0f0np0');
 const word = fc.constantFrom('true', '123', '1e5', 'null', 'a', 'x-1', 'a b', "it's", '{', '#', 'é', '0x1f');
+const text = fc.oneof(word, fc.string(), fc.string({ unit: 'binary' }));
+
+/** For questions without a default. */
+const REQUIRED: Readonly<Partial<Record<Key, string>>> = {
+  quorumDevice: 'none',
+  bmcAddresses: '10.9.9.1-2',
+  nfsImages: 'nas:/images',
+  nfsVolumes: 'nas:/volumes',
+  mailServer: 'mail:587',
+};
 
 const typed: Readonly<Record<Key, fc.Arbitrary<string>>> = {
-  servers: fc.oneof(fc.integer({ min: 0, max: 12 }).map(String), word),
-  layout: fc.constantFrom('together', 'instances-apart', 'storage-apart', 'apart'),
+  servers: fc.oneof(fc.integer({ min: 0, max: 12 }).map(String), fc.constant('2'), word),
+  layout: fc.constantFrom('together', 'instances-apart', 'storage-apart', 'drbd-pair', 'apart'),
   names: fc.oneof(
     fc.array(word, { maxLength: 4 }).map((names) => names.join(',')),
     word,
@@ -37,7 +47,19 @@ const typed: Readonly<Record<Key, fc.Arbitrary<string>>> = {
   externalInterface: fc.oneof(card, word),
   gateway: address,
   floating: range,
-  disks: fc.constantFrom('empty', 'ssd', 'hdd', 'file', 'existing', 'all'),
+  disks: fc.constantFrom('empty', 'ssd', 'hdd', 'file', 'existing', 'nfs', 'all'),
+  quorumDevice: address,
+  quorumDataAddress: address,
+  share: address,
+  bmcAddresses: fc.oneof(range, fc.constantFrom('10.10.1.14-16', '10.10.1.9-10', '10.10.1.11-13', 'none')),
+  bmcKind: fc.constantFrom('redfish', 'ipmi', 'ilo'),
+  bmcUser: text,
+  nfsImages: text.map((path) => `10.10.1.10:/${path}`),
+  nfsVolumes: text.map((path) => `10.10.1.200:/${path}`),
+  mail: text.map((name) => `${name}@example.org`),
+  mailServer: fc.constantFrom('mail:25', '[2001:db8::1]:465', 'mail', 'mail:0'),
+  mailUser: text,
+  project: word,
   cluster: word,
 };
 
@@ -49,13 +71,20 @@ it('makes a sound spec of whatever was taken', () => {
         const first = takeAnswer(key, answers[key], given);
         if ('wrong' in first) expect(Math.min(first.wrong.length, first.write.length)).toBeGreaterThan(5);
         // Who is refused takes what is shown, and that is always right.
-        const taken = 'wrong' in first ? takeAnswer(key, undefined, given) : first;
+        const usual = 'wrong' in first ? takeAnswer(key, undefined, given) : first;
+        const taken = 'wrong' in usual ? takeAnswer(key, REQUIRED[key], given) : usual;
         if ('wrong' in taken) throw new Error(`${key}: ${taken.wrong}`);
         given = { ...given, [key]: taken.value };
       }
-      const { findings } = checkSpec(cloudText(given), 'cluster.yaml');
-      const expected = given.external === 'none' ? ['There is no external network.'] : [];
+      const { findings, cluster } = checkSpec(cloudText(given), 'cluster.yaml');
+      const expected = [
+        ...(given.external === 'none' ? ['There is no external network.'] : []),
+        ...(given.disks === 'nfs' && given.bmcKind !== '' ? [expect.stringContaining('boot from a volume')] : []),
+      ];
       expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual(expected);
+      expect(cluster?.hosts[0]?.bmc?.user ?? '').toBe(given.bmcUser);
+      expect(cluster?.alertReceivers?.mail?.to.join(', ') ?? 'none').toBe(given.mail);
+      expect(cluster?.services['glance']?.['server'] ?? '').toBe(given.nfsImages);
     }),
     { numRuns: cases(300), seed: 20 },
   );

@@ -1,8 +1,10 @@
 // All questions of `hastack init` in their order, and what an answer adds to those before it.
 import * as networks from './network-questions.ts';
+import * as protection from './protection-questions.ts';
 import { KEYS } from './question.ts';
 import type { Given, Key, Question, Taken } from './question.ts';
 import * as servers from './server-questions.ts';
+import * as storage from './storage-questions.ts';
 
 export const QUESTIONS: Readonly<Record<Key, Question>> = {
   servers: servers.servers,
@@ -14,14 +16,26 @@ export const QUESTIONS: Readonly<Record<Key, Question>> = {
   data: networks.data,
   dataAddresses: networks.dataAddresses,
   dataInterface: networks.dataInterface,
+  quorumDevice: networks.quorumDevice,
+  quorumDataAddress: networks.quorumDataAddress,
+  bmcAddresses: protection.bmcAddresses,
+  bmcKind: protection.bmcKind,
+  bmcUser: protection.bmcUser,
+  disks: storage.disks,
+  nfsImages: storage.nfsImages,
+  nfsVolumes: storage.nfsVolumes,
   vip: networks.vip,
   internalVip: networks.internalVip,
+  share: networks.share,
   dnsName: networks.dnsName,
   external: networks.external,
   externalInterface: networks.externalInterface,
   gateway: networks.gateway,
   floating: networks.floating,
-  disks: servers.disks,
+  mail: protection.mail,
+  mailServer: protection.mailServer,
+  mailUser: protection.mailUser,
+  project: servers.project,
   cluster: servers.cluster,
 };
 
@@ -36,5 +50,5 @@ export function applies(key: Key, given: Given): boolean {
 export function takeAnswer(key: Key, answer: string | undefined, given: Given): Taken {
   if (!applies(key, given)) return { value: '' };
   const text = (answer ?? '').trim();
-  return QUESTIONS[key].take(text === '' ? QUESTIONS[key].usual(given) : text, given);
+  return QUESTIONS[key].take(text === '' ? (QUESTIONS[key].usual?.(given) ?? '') : text, given);
 }

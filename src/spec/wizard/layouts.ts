@@ -1,9 +1,9 @@
 // What servers can be for, by how many there are: the roles of each, and what such a cloud gives and survives.
-// Three is where a cloud begins that goes on without one of them: two cannot know which of them is cut off.
+// Failover needs a majority of three servers, or a DRBD pair with fencing.
 import type { Role } from '../../model/cluster.ts';
 import { plural } from '../../lib/text.ts';
 
-export const LAYOUTS = ['together', 'instances-apart', 'storage-apart'] as const;
+export const LAYOUTS = ['together', 'instances-apart', 'storage-apart', 'drbd-pair'] as const;
 export type Layout = (typeof LAYOUTS)[number];
 
 export interface Server {
@@ -23,12 +23,14 @@ const SPARE = 2;
 
 /** Those that fit so many servers, the usual one first. */
 export function layoutsFor(servers: number): readonly Layout[] {
+  if (servers === 2) return ['together', 'drbd-pair'];
   const apart: readonly Layout[] = servers >= ENOUGH + SPARE ? ['instances-apart'] : [];
   const storage: readonly Layout[] = servers >= 2 * ENOUGH + SPARE ? ['storage-apart'] : [];
   return [...apart, 'together', ...storage];
 }
 
 export function serversOf(count: number, layout: Layout): readonly Server[] {
+  if (layout === 'drbd-pair') return named('srv', count, [...CONTROL, ...INSTANCES, ...DATA]);
   const control = count < ENOUGH ? 1 : ENOUGH;
   if (layout === 'storage-apart') {
     return [
@@ -53,6 +55,7 @@ function named(prefix: string, count: number, roles: readonly Role[]): readonly 
 export function layoutText(count: number, layout: Layout): string {
   const rest = count - ENOUGH;
   if (count === 1) return '1 server does everything';
+  if (layout === 'drbd-pair') return '2 servers as a DRBD pair, with failover';
   if (count === 2) return '2 servers: the first runs the cloud and keeps its data, both run instances';
   if (layout === 'storage-apart') {
     return `${ENOUGH} servers run the cloud, ${ENOUGH} keep its data, ${rest - ENOUGH} run instances`;
@@ -64,18 +67,23 @@ export function layoutText(count: number, layout: Layout): string {
 }
 
 /** What it survives and what it does not, for somebody who has to decide whether that will do; in short lines. */
-export function survivalText(count: number): readonly string[] {
+export function survivalText(count: number, layout: Layout): readonly string[] {
+  if (layout === 'drbd-pair')
+    return ['Either server may fail: the other fences it and takes over in about two minutes.'];
   if (count === 1) {
-    return ['Good to try and to learn. While it is off, so is everything,', 'and it has the only copy of the data.'];
+    return [
+      'Good to try and to learn. While it is off, so is everything,',
+      'and no other server has a copy of the data.',
+    ];
   }
   if (count === 2) {
     return [
-      'While the first is off, so is everything, and it has the only copy of the data.',
-      'A third server changes that.',
+      'While the first is off, so is everything, and the data is not replicated.',
+      'For failover, use a DRBD pair (--layout drbd-pair) or a third server.',
     ];
   }
   return [
-    `Any one of the ${plural(count, 'server')} may fail: the cloud goes on,`,
-    'and instances that ran on it can be started on another.',
+    `Any one of the ${plural(count, 'server')} may fail: the APIs fail over.`,
+    'Its instances restart automatically only with instance HA, which needs BMCs.',
   ];
 }

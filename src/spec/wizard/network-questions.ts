@@ -12,15 +12,17 @@ import {
   takeRange,
   takeServerAddresses,
 } from './addresses.ts';
-import { NONE } from './question.ts';
+import { NONE, isNone } from './question.ts';
 import type { Given, Key, Question, Taken } from './question.ts';
-import { countOf, namesWith } from './server-questions.ts';
+import { countOf, isPair, namesWith } from './server-questions.ts';
 
 /** Beside servers: the two addresses of the cloud, and one from which somebody looks at it. */
 const BESIDE_SERVERS = 3;
 /** A router, an address of its own and one for an instance, and one to look from. */
 const LEAST_EXTERNAL = 4;
 
+/** A pair also has a quorum device and an NFS share. */
+const hostAddresses = (given: Given): number => countOf(given) + (isPair(given) ? 2 : 0);
 const hasData = ({ data }: Given): boolean => isThere(data);
 /** Instances are reached from outside. */
 export const hasExternal = ({ external, externalInterface: card }: Given): boolean =>
@@ -30,7 +32,7 @@ export const network: Question = {
   asks: (given) => `In which network ${countOf(given) === 1 ? 'is it' : 'are they'}?`,
   help: 'The one in which you log in there.',
   usual: () => '10.10.1.0/24',
-  take: (answer, given) => takeNetwork(answer, countOf(given) + BESIDE_SERVERS),
+  take: (answer, given) => takeNetwork(answer, hostAddresses(given) + BESIDE_SERVERS),
 };
 
 export const addresses: Question = {
@@ -52,7 +54,7 @@ export const data: Question = {
   help: 'A fast one for their data. Write it, or none.',
   applies: (given) => countOf(given) > 1,
   usual: () => NONE,
-  take: (answer, given) => another(answer, given, { room: countOf(given) + 2, others: ['network'] }),
+  take: (answer, given) => another(answer, given, { room: hostAddresses(given) + 2, others: ['network'] }),
 };
 
 export const dataAddresses: Question = {
@@ -69,6 +71,22 @@ export const dataInterface: Question = {
   take: (answer, given) => takeCard(answer, given, ['interface']),
 };
 
+export const quorumDevice: Question = {
+  asks: (given) => `The address of a quorum device in ${given.network}?`,
+  help: 'A small third Debian machine that breaks ties between the servers. Or none.',
+  applies: isPair,
+  needs: '--layout drbd-pair',
+  take: (answer, given) => (isNone(answer) ? { value: NONE } : takeFree(answer, given.network, given)),
+};
+
+export const quorumDataAddress: Question = {
+  asks: (given) => `Its address in ${given.data}?`,
+  applies: (given) => isThere(given.quorumDevice) && hasData(given),
+  needs: '--quorum-device and --data',
+  usual: (given) => freeAddress(given.data, given),
+  take: (answer, given) => takeFree(answer, given.data, given),
+};
+
 export const vip: Question = {
   asks: (given) => `A free address in ${given.network}?`,
   help: 'People will find the cloud there, whichever server lives.',
@@ -81,6 +99,14 @@ export const internalVip: Question = {
   help: 'The services of the cloud find each other there.',
   usual: (given) => freeAddress(inside(given), given),
   take: (answer, given) => takeFree(answer, inside(given), given),
+};
+
+export const share: Question = {
+  ...internalVip,
+  asks: (given) => `One more free address in ${inside(given)}?`,
+  help: 'Both servers mount the instance disks and volumes from there.',
+  applies: isPair,
+  needs: '--layout drbd-pair',
 };
 
 function inside(given: Given): string {
@@ -104,7 +130,7 @@ export const dnsName: Question = {
 
 export const external: Question = {
   asks: 'In which network shall people reach the instances?',
-  help: 'That of the servers will do. Or none: then only the dashboard shows them.',
+  help: 'That of the servers needs a second NIC; with one NIC, give the network of a VLAN. Or none.',
   usual: (given) => ('value' in beside(given.network, given) ? given.network : NONE),
   take: (answer, given) => {
     const taken = takeNetwork(answer, LEAST_EXTERNAL);
@@ -115,7 +141,7 @@ export const external: Question = {
 
 /** Room for instances where the servers are: however the taken addresses lie, two free ones follow each other somewhere. */
 function beside(answer: string, given: Given): Taken {
-  return takeNetwork(answer, 2 * (countOf(given) + BESIDE_SERVERS) + 2);
+  return takeNetwork(answer, 2 * (hostAddresses(given) + BESIDE_SERVERS) + 2);
 }
 
 export const externalInterface: Question = {
@@ -128,7 +154,8 @@ export const externalInterface: Question = {
     const taken = takeCard(answer, given, ['interface', 'dataInterface']);
     // A VLAN of their card is another network.
     const own = given.external === given.network && answer === given.interface;
-    return own && 'wrong' in taken ? { ...taken, write: 'write another card, or none' } : taken;
+    const write = `write another card, or none; a VLAN such as ${answer}.120 needs a network of its own (--external)`;
+    return own && 'wrong' in taken ? { ...taken, write } : taken;
   },
   tells: (given) => (given.externalInterface === NONE ? ['Then only the dashboard shows the instances.'] : []),
 };
@@ -164,10 +191,6 @@ function another(answer: string, given: Given, { room, others }: Another): Taken
     wrong: `${taken.value} overlaps ${same}, which the servers have already`,
     write: 'write another one, or none',
   };
-}
-
-function isNone(answer: string): boolean {
-  return /^(none|no|n|-)$/i.test(answer);
 }
 
 const CARD = /^[A-Za-z0-9][A-Za-z0-9._@-]{0,14}$/;

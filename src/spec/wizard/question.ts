@@ -4,7 +4,7 @@
 /** In the order in which they are asked, since each may depend on those before it; with what the help page says. */
 export const FLAGS = {
   servers: { placeholder: 'NUMBER', brief: 'How many servers there are' },
-  layout: { placeholder: 'together|instances-apart|storage-apart', brief: 'What they are for' },
+  layout: { placeholder: 'NAME', brief: 'Their roles: together, instances-apart, storage-apart or drbd-pair' },
   names: { placeholder: 'NAMES', brief: 'Their names, with commas; the first ones run the cloud' },
   network: { placeholder: 'CIDR', brief: 'Network of the servers' },
   addresses: { placeholder: 'ADDRESSES', brief: 'Their addresses there: a range, or a list with commas' },
@@ -12,14 +12,26 @@ export const FLAGS = {
   data: { placeholder: 'CIDR|none', brief: 'A second network between them, for data; or none' },
   dataAddresses: { placeholder: 'ADDRESSES', brief: 'Their addresses in the second network' },
   dataInterface: { placeholder: 'NAME', brief: 'Network card of the second network' },
+  quorumDevice: { placeholder: 'ADDRESS|none', brief: 'DRBD pair: address of a small third machine that breaks ties' },
+  quorumDataAddress: { placeholder: 'ADDRESS', brief: 'Its address in the second network' },
+  bmcAddresses: { placeholder: 'ADDRESSES|none', brief: 'BMCs of the servers; enables fencing and instance HA' },
+  bmcKind: { placeholder: 'redfish|ipmi', brief: 'BMC protocol; redfish unless given' },
+  bmcUser: { placeholder: 'NAME', brief: 'BMC user; admin unless given' },
+  disks: { placeholder: 'empty|ssd|hdd|file|existing|nfs', brief: 'What keeps images and disks of instances' },
+  nfsImages: { placeholder: 'HOST:/PATH', brief: 'NFS export for images' },
+  nfsVolumes: { placeholder: 'HOST:/PATH', brief: 'NFS export for volumes' },
   vip: { placeholder: 'ADDRESS', brief: 'Free address at which people find the cloud' },
   internalVip: { placeholder: 'ADDRESS', brief: 'Free address at which the services find each other' },
+  share: { placeholder: 'ADDRESS', brief: 'DRBD pair: free address for its NFS share' },
   dnsName: { placeholder: 'NAME|none', brief: 'Its name in your DNS; or none' },
   external: { placeholder: 'CIDR|none', brief: 'Network in which people reach the instances; or none' },
   externalInterface: { placeholder: 'NAME|none', brief: 'Network card for that: one without an address; or none' },
   gateway: { placeholder: 'ADDRESS', brief: 'Address of the router there' },
   floating: { placeholder: 'FIRST-LAST', brief: 'Free addresses there for instances, first to last' },
-  disks: { placeholder: 'empty|ssd|hdd|file|existing', brief: 'What keeps images and disks of instances' },
+  mail: { placeholder: 'ADDRESSES|none', brief: 'Mail recipients of alerts, with commas; enables monitoring' },
+  mailServer: { placeholder: 'HOST:PORT', brief: 'SMTP server for the alerts' },
+  mailUser: { placeholder: 'NAME|none', brief: 'SMTP user, whose password you put in mail.password' },
+  project: { placeholder: 'NAME|none', brief: 'First project and its user; demo unless given' },
   cluster: { placeholder: 'NAME', brief: 'Name of the cluster' },
 } as const;
 export type Key = keyof typeof FLAGS;
@@ -30,6 +42,10 @@ export type Given = Readonly<Record<Key, string>>;
 
 /** An answer to a question that can be left out. */
 export const NONE = 'none';
+
+export function isNone(answer: string): boolean {
+  return /^(none|no|n|-)$/i.test(answer);
+}
 
 export type Taken =
   | { readonly value: string }
@@ -46,12 +62,14 @@ export interface Question {
   readonly asks: string | ((given: Given) => string);
   /** What one has to know to answer, in one line below the question. */
   readonly help?: string | ((given: Given) => string);
-  /** What Enter takes; an example where only the user can know. */
-  readonly usual: (given: Given) => string;
+  /** What Enter takes; an example where only the user can know. Absent where an example would do harm. */
+  readonly usual?: (given: Given) => string;
   readonly take: (answer: string, given: Given) => Taken;
   /** To choose from instead of typing. */
   readonly choices?: (given: Given) => readonly Choice[];
   readonly applies?: (given: Given) => boolean;
+  /** The other flags that make it apply. */
+  readonly needs?: string;
   /** What follows from the answer, told at once; lines. */
   readonly tells?: (given: Given) => readonly string[];
 }

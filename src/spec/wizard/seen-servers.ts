@@ -62,8 +62,8 @@ export function answersOf(servers: readonly SeenServer[]): SeenAnswers {
       ...unevenMemory(servers),
       ...otherCards(servers, own, management?.card),
       ...(free === undefined ? ['no network card without an address is free on all of them: instances are not reached from outside until there is one'] : []),
-      ...servers.filter(({ board }) => board).map(({ name }) => `${name} has a BMC: with its address, bmc: { kind: ipmi, address: … } lets hastack switch its power`),
-      ...(disks === 'file' ? [`no empty disk on each of the first ${plural(Math.min(ENOUGH, servers.length), 'server')}: images and volumes go into a file`] : []),
+      ...servers.filter(({ board }) => board).map(({ name }) => `${name} has a BMC, which fencing can use (--bmc-addresses)`),
+      ...(disks === 'file' ? [`no empty disk on each of the first ${plural(Math.min(ENOUGH, servers.length), 'server')}: Ceph can use a file instead, DRBD cannot`] : []),
     ],
   };
 } // prettier-ignore

@@ -1,10 +1,13 @@
-// Questions about the servers: how many, what for, their names and disks; and the name of the cloud.
+// Questions about the servers: how many, what for, and their names; and the names of the cloud and its first project.
 import { nearest } from '../../lib/nearest.ts';
 import { listed, plural } from '../../lib/text.ts';
 import type { Role } from '../../model/cluster.ts';
+import { SYSTEM_USERS } from '../cloud/course-mistakes.ts';
+import { OWN_PROJECTS } from '../cloud/write.ts';
 import { quoted } from './addresses.ts';
 import { ENOUGH, LAYOUTS, layoutText, layoutsFor, serversOf, survivalText } from './layouts.ts';
 import type { Layout } from './layouts.ts';
+import { NONE, isNone } from './question.ts';
 import type { Choice, Given, Question, Taken } from './question.ts';
 
 const MOST_SERVERS = 500;
@@ -16,6 +19,10 @@ export function countOf(given: Given): number {
 
 export function layoutOf(given: Given): Layout {
   return LAYOUTS.find((layout) => layout === given.layout) ?? 'together';
+}
+
+export function isPair(given: Given): boolean {
+  return layoutOf(given) === 'drbd-pair';
 }
 
 export function namesIn(text: string): readonly string[] {
@@ -43,27 +50,31 @@ export const servers: Question = {
       ? { value: String(count) }
       : { wrong: `${quoted(answer)} is not a number of servers`, write: 'write 3' };
   },
-  tells: (given) => survivalText(countOf(given)),
+  // What two servers survive depends on the next answer.
+  tells: (given) => (countOf(given) === 2 ? [] : survivalText(countOf(given), layoutOf(given))),
 };
 
 export const layout: Question = {
   asks: 'What shall they do?',
   help: 'An instance is a virtual machine of your users.',
   applies: (given) => layoutsFor(countOf(given)).length > 1,
+  needs: '--servers 2, or 5 or more',
   usual: (given) => layoutsFor(countOf(given))[0] ?? 'together',
   choices: (given) =>
     layoutsFor(countOf(given)).map((value) => ({
       value,
       label: layoutText(countOf(given), value),
-      hint: LAYOUT_HINTS[value],
+      hint: countOf(given) === 2 && value === 'together' ? 'no failover' : LAYOUT_HINTS[value],
     })),
   take: (answer, given) => chosen(answer, layout.choices?.(given) ?? []),
+  tells: (given) => (countOf(given) === 2 ? survivalText(2, layoutOf(given)) : []),
 };
 
 const LAYOUT_HINTS: Readonly<Record<Layout, string>> = {
   'instances-apart': 'busy instances do not slow the cloud itself',
   together: 'more capacity for instances, which share memory and processors with the cloud',
   'storage-apart': 'for much data: its servers do nothing else',
+  'drbd-pair': 'each needs a BMC and an empty disk',
 };
 
 export const names: Question = {
@@ -91,45 +102,24 @@ export const names: Question = {
     if (list.length === countOf(given)) return { value: list.join(', ') };
     return {
       wrong: `these are ${plural(list.length, 'name')} for ${plural(countOf(given), 'server')}`,
-      write: `write them like ${names.usual(given)}`,
+      write: `write them like ${names.usual?.(given) ?? ''}`,
     };
   },
 };
 
-export const disks: Question = {
-  asks: 'Where shall images and the disks of instances be kept?',
-  help: 'A disk that holds anything is never touched.',
-  usual: () => 'empty',
-  choices: (given) => [
-    { value: 'empty', label: `On every empty disk of ${namesWith('storage', given)}`, hint: copiesText(given) },
-    { value: 'ssd', label: 'Only on empty SSDs and NVMe disks there' },
-    { value: 'hdd', label: 'Only on empty hard disks there' },
-    { value: 'file', label: 'There is no empty disk: in a file on the system disk', hint: 'slow; to try it' },
-    ...(mayUseExisting(given)
-      ? [
-          {
-            value: EXISTING,
-            label: 'In a Ceph that we have already',
-            hint: '`hastack check` says which files it needs',
-          },
-        ]
-      : []),
-  ],
-  take: (answer, given) => chosen(answer, disks.choices?.(given) ?? []),
+export const project: Question = {
+  asks: 'A name for the first project?',
+  help: 'It gets a network and a user of the same name. Or none.',
+  usual: () => 'demo',
+  take: (answer) => {
+    if (isNone(answer)) return { value: NONE };
+    if (SYSTEM_USERS.has(answer) || OWN_PROJECTS.includes(answer))
+      return { wrong: `${answer} is reserved for the cloud's own accounts`, write: 'write another name' };
+    return NAME.test(answer)
+      ? { value: answer }
+      : { wrong: `${quoted(answer)} is not a name for a project`, write: 'use lower-case letters, digits and hyphens' };
+  },
 };
-
-export const EXISTING = 'existing';
-
-/** Not where servers were named for the data, nor where one of them has the only copy. */
-function mayUseExisting(given: Given): boolean {
-  return countOf(given) >= ENOUGH && layoutOf(given) !== 'storage-apart';
-}
-
-function copiesText(given: Given): string {
-  return countOf(given) < ENOUGH
-    ? 'Ceph keeps it, one replica'
-    : `Ceph keeps it, ${ENOUGH} replicas on different servers`;
-}
 
 export const cluster: Question = {
   asks: 'A short name for the cloud?',
@@ -140,7 +130,7 @@ export const cluster: Question = {
       : { wrong: `${quoted(answer)} is not a name for a cluster`, write: 'use lower-case letters, digits and hyphens' },
 };
 
-function chosen(answer: string, choices: readonly Choice[]): Taken {
+export function chosen(answer: string, choices: readonly Choice[]): Taken {
   const values = choices.map(({ value }) => value);
   if (values.includes(answer)) return { value: answer };
   const meant = nearest(answer, values);

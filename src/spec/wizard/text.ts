@@ -1,12 +1,18 @@
 // The spec that the answers of `hastack init` come to: a whole cloud, short, with a comment where somebody will look
 // for one. What is not in it has a default (`hastack check --explain`).
+import { DEFAULT_PRESET } from '../presets/names.ts';
 import { availability, document } from '../presets/text.ts';
+import { PAIR_AVAILABILITY, twoNodeDrbd } from '../presets/two-node-drbd.ts';
 import { addressesIn, isThere } from './addresses.ts';
 import { ENOUGH, layoutText, serversOf, survivalText } from './layouts.ts';
 import { hasExternal } from './network-questions.ts';
 import { NONE } from './question.ts';
 import type { Given } from './question.ts';
-import { EXISTING, countOf, layoutOf, namesIn } from './server-questions.ts';
+import { countOf, isPair, layoutOf, namesIn } from './server-questions.ts';
+import { servicesText } from './services-text.ts';
+import { starterCloud } from './starter-cloud.ts';
+import { hasExternalStorage } from './storage-questions.ts';
+import { word } from './word.ts';
 
 export function cloudText(given: Given): string {
   return document(
@@ -14,9 +20,9 @@ export function cloudText(given: Given): string {
     networks(given),
     vips(given),
     hosts(given),
-    ...(countOf(given) < ENOUGH ? [] : [availability('keepalived', 'host')]),
-    services(given),
-    CLOUD,
+    ...targets(given),
+    servicesText(given),
+    starterCloud(given),
     LAST,
   );
 }
@@ -24,15 +30,19 @@ export function cloudText(given: Given): string {
 /** `3 servers that all do everything`. */
 export function shapeOf(given: Given): string {
   const shape = layoutText(countOf(given), layoutOf(given));
-  return given.disks === EXISTING ? shape.replace(' and keep its data', '') : shape;
+  return hasExternalStorage(given) ? shape.replace(/ and keeps? its data/, '') : shape;
+}
+
+export function presetOf(given: Given): string {
+  return isPair(given) ? twoNodeDrbd.name : DEFAULT_PRESET;
 }
 
 function head(given: Given): string {
   return `# A cloud: ${shapeOf(given)}.
-${survivalText(countOf(given))
+${survivalText(countOf(given), layoutOf(given))
   .map((line) => `# ${line}`)
   .join('\n')}
-cluster: ${word(given.cluster)}
+cluster: ${word(given.cluster)}${isPair(given) ? `\npreset: ${presetOf(given)}` : ''}
 release: epoxy                    # OpenStack 2025.1 on Debian 13 (trixie)`;
 }
 
@@ -60,7 +70,7 @@ function networks(given: Given): string {
 function vips(given: Given): string {
   const { vip, internalVip, dnsName, data } = given;
   const name = dnsName === NONE ? '' : `, name: ${word(dnsName)}`;
-  const several = countOf(given) < ENOUGH ? '' : ': they move to a living server when theirs fails';
+  const several = countOf(given) < ENOUGH && !isPair(given) ? '' : ': they move to a living server when theirs fails';
   return `# Addresses of the cloud that no server has for itself${several}.
 vips:
   # for people and their programs${name === '' ? '; with a name in your DNS: name: cloud.example.org' : ''}
@@ -72,13 +82,15 @@ vips:
 function hosts(given: Given): string {
   const count = countOf(given);
   const names = namesIn(given.names).map(word);
-  const [own, more] = [given.addresses, given.dataAddresses].map((text) => addressesIn(text) ?? []);
+  const [own, more, bmcs] = [given.addresses, given.dataAddresses, given.bmcAddresses].map(
+    (text) => addressesIn(text) ?? [],
+  );
   const width = Math.max(...names.map((name) => name.length)) + 2;
   const lines = serversOf(count, layoutOf(given)).map(({ roles: all }, index) => {
-    const roles = all.filter((role) => role !== 'storage' || given.disks !== EXISTING);
+    const roles = all.filter((role) => role !== 'storage' || !hasExternalStorage(given));
     const second = more?.[index] === undefined ? '' : `, data: ${more[index]}`;
     const addresses = `{ management: ${own?.[index] ?? ''}${second} }`;
-    return `  ${`${names[index] ?? ''}:`.padEnd(width)}{ roles: [${roles.join(', ')}], addresses: ${addresses} }`;
+    return `  ${`${names[index] ?? ''}:`.padEnd(width)}{ roles: [${roles.join(', ')}], addresses: ${addresses}${bmc(given, bmcs?.[index])} }`;
   });
   return `# The servers. One whose network cards have other names says so: interfaces: { management: enp5s0 }${
     count < ENOUGH
@@ -86,37 +98,29 @@ function hosts(given: Given): string {
       : '\n# What they share and lose together, as racks and power feeds: domains: { rack: r1, power: a }'
   }
 hosts:
-${lines.join('\n')}`;
+${[...lines, ...quorumHost(given)].join('\n')}`;
 }
 
-const DEVICES: Readonly<Record<string, string>> = {
-  empty: 'devices: { empty: true }',
-  ssd: 'devices: { rotational: false }',
-  hdd: 'devices: { rotational: true }',
-  file: 'devices: [/var/lib/ceph/osd.img], fileSize: 50G',
-};
-
-function services(given: Given): string {
-  const several = countOf(given) >= ENOUGH;
-  if (given.disks === EXISTING) {
-    return `services:
-  # keeps images and the disks of instances: yours, by its ceph.conf and the keyrings beside it (docs/guide/existing-ceph.md)
-  ceph: { existing: { config: ceph/ceph.conf } }
-  glance: { store: ceph }
-  # lets several servers look after one volume
-  etcd: true`;
-  }
-  const copies = several ? `${ENOUGH} replicas on different servers` : 'one replica';
-  const where = given.disks === 'file' ? 'in a file of this size' : 'on empty disks only';
-  return `services:
-  # keeps images and the disks of instances: ${copies}, ${where}
-  ceph: { ${DEVICES[given.disks] ?? ''} }
-  glance: { store: ceph }${several ? '\n  # lets several servers look after one volume\n  etcd: true' : ''}`;
+function bmc({ bmcKind, bmcUser }: Given, address: string | undefined): string {
+  return address === undefined
+    ? ''
+    : `, bmc: { kind: ${bmcKind}, address: ${address}, user: ${JSON.stringify(bmcUser)} }`;
 }
 
-const CLOUD = `# Projects, users, networks, flavors and images (docs/guide/cloud.md).
-cloud:
-  graceDays: 14                   # a project removed from here is disabled, and deleted 14 days later`;
+function quorumHost({ names, quorumDevice, quorumDataAddress }: Given): readonly string[] {
+  if (!isThere(quorumDevice)) return [];
+  const name = ['tie1', 'tie2'].find((each) => !namesIn(names).includes(each)) ?? 'tie3';
+  const second = quorumDataAddress === '' ? '' : `, data: ${quorumDataAddress}`;
+  return [
+    '  # the quorum device, which stores no data; this name becomes its hostname',
+    `  ${name}: { roles: [arbiter], addresses: { management: ${quorumDevice}${second} } }`,
+  ];
+}
+
+function targets(given: Given): readonly string[] {
+  if (isPair(given)) return [PAIR_AVAILABILITY];
+  return countOf(given) < ENOUGH ? [] : [availability('keepalived', 'host')];
+}
 
 const LAST = `# Who else may read the passwords of this cloud and its state: age public keys (age-keygen makes one).
 # recipients: [age1...]
@@ -124,8 +128,3 @@ const LAST = `# Who else may read the passwords of this cloud and its state: age
 # ssh: { user: debian }             # root unless given; sudo must not ask this one for a password
 # ntp: [ntp.example.org]            # time servers
 # dns: [10.10.1.1]                  # resolvers of the servers`;
-
-/** As YAML reads it as text: a name may be a number or a truth value. */
-export function word(text: string): string {
-  return /^[A-Za-z]/.test(text) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(text) ? text : `'${text}'`;
-}

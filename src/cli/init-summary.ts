@@ -1,0 +1,25 @@
+// What `hastack init` prints after it has written a spec: the next steps, and what is still off.
+import { indent, table } from '../lib/text.ts';
+import { isThere } from '../spec/wizard/addresses.ts';
+import { MAIL_PASSWORD_FILE, hasBmcs } from '../spec/wizard/protection-questions.ts';
+import type { Given } from '../spec/wizard/question.ts';
+import type { Gap } from '../spec/wizard/still-off.ts';
+
+/** `file` is quoted for a shell. */
+export function nextText(given: Given, file: string): string {
+  const steps = [
+    ...(isThere(given.mailUser)
+      ? [[`create ${MAIL_PASSWORD_FILE}`, 'beside the spec, with the SMTP password and mode 600']]
+      : []),
+    [`hastack check ${file}`, 'looks for mistakes in it'],
+    [`hastack rehearse ${file}`, 'tries it on this machine, on twins of the servers'],
+    ...(hasBmcs(given) ? [[`hastack state bmc ${file}`, 'asks for the BMC password']] : []),
+    [`hastack check --hosts ${file}`, 'looks at the servers, and changes nothing'],
+  ];
+  return `the cloud has no image yet: uncomment images under cloud after the rehearsal\nnext:\n${indent(table(steps))}\n`;
+}
+
+export function offText(gaps: readonly Gap[]): string {
+  const lines = gaps.flatMap(({ message, impact, remediation }) => [message, indent(impact), indent(remediation)]);
+  return `still off:\n${indent(lines.join('\n'))}\n`;
+}
