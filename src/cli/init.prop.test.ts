@@ -1,4 +1,4 @@
-// Every layout with every storage that it offers, under seeded combinations of the other answers: the spec passes
+// Each layout and kind of storage, under seeded combinations of the other answers: the spec passes
 // `check`, renders for servers and for twins, and has exactly the protections that `init` does not list as off.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -87,6 +87,7 @@ it.each(SHAPES)('$servers servers $layout on $disks', async (shape) => {
     const listed = (start: string): boolean => off.some(({ message }) => message.startsWith(start));
     expect(listed('Instance HA is off')).toBe(!fenced && shape.servers > 1);
     expect(listed('Alerting is off')).toBe(!alerts);
+    expect(listed('Ceph alerts are off')).toBe(alerts && shape.disks === CEPH);
     expect(listed('There is no failover')).toBe(!fenced && shape.servers < 3);
     expect(listed('There is no quorum device')).toBe(line.includes('--quorum-device none'));
     expect(listed('Storage on NFS')).toBe(line.includes('nfs'));

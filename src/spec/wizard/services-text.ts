@@ -49,7 +49,7 @@ function ceph(given: Given): readonly string[] {
   const where = given.disks === 'file' ? 'in a file of this size' : 'on empty disks only';
   return [
     `# keeps images and the disks of instances: ${replicasText(given)}, ${where}`,
-    `ceph: { ${DEVICES[given.disks] ?? ''}${hasMail(given) ? ', metrics: true' : ''} }`,
+    `ceph: { ${DEVICES[given.disks] ?? ''} }`,
   ];
 }
 

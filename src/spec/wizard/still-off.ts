@@ -1,5 +1,5 @@
 // What a new spec does not protect against, for the end of `hastack init`: the findings of `check` about it, and
-// gaps that `check` leaves out because no key could silence them. Pure.
+// gaps that `check` does not report. Pure.
 import { serviceHosts } from '../../model/cluster.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -44,6 +44,12 @@ const NFS: Gap = {
   remediation: 'Use Ceph or a DRBD pair if you need it (docs/guide/without-ceph.md).',
 };
 
+const CEPH_ALERTS: Gap = {
+  message: 'Ceph alerts are off.',
+  impact: 'Nobody is notified when replicas are missing or an OSD is nearly full.',
+  remediation: 'Add metrics: true under ceph, and rehearse it (docs/guide/monitoring.md).',
+};
+
 export function stillOff(text: string, file: string): readonly Gap[] {
   const { findings, cluster } = checkSpec(text, file);
   const found = RULES.flatMap((id) => findings.filter(({ rule }) => rule === id));
@@ -59,5 +65,7 @@ function layoutGaps(cluster: Cluster): readonly Gap[] {
     ...(serviceHosts(cluster, 'keystone').length === 1 ? [FAILOVER] : []),
     ...('drbd' in cluster.services && !('qdevice' in cluster.services) ? [QUORUM_DEVICE] : []),
     ...(foreignNfsUsers(cluster).length > 0 ? [NFS] : []),
+    // init does not enable Ceph's metrics while spec.on-trial warns about them.
+    ...('monitoring' in cluster.services && serviceHosts(cluster, 'ceph').length > 0 ? [CEPH_ALERTS] : []),
   ];
 }
