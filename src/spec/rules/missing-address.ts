@@ -18,6 +18,7 @@ const NEEDS: Readonly<Record<string, readonly NetworkUse[]>> = {
   keepalived: ['internal'],
   keystone: ['internal'],
   drbd: ['replication'],
+  qdevice: ['internal'],
   exporters: ['internal'],
 };
 
