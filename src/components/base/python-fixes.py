@@ -71,30 +71,39 @@ def fix_kombu(module: ModuleType) -> None:
 
 
 def fix_queue_deletion(module: ModuleType) -> None:
-    """Makes oslo.messaging reconnect instead of deleting a quorum queue that merely lacks a leader.
+    """Makes oslo.messaging retry instead of deleting a quorum queue or stream that merely lacks a leader.
 
     It deletes a queue after one INTERNAL_ERROR or NOT_FOUND, and with it all messages. A broker that is down keeps its
     old replica, which later blocks the new queue for good (https://github.com/rabbitmq/rabbitmq-server/issues/12366).
     A queue that keeps failing is still deleted, because nothing else repairs a half-created one (Launchpad 2028384).
     """
-    delete = module.Queue.delete
+    import logging
+
+    from amqp.exceptions import InternalError, NotFound, RecoverableConnectionError
+
+    consume, delete = module.Queue.consume, module.Queue.delete
     failing: dict[str, tuple[float, float]] = {}
 
-    def wrapper(queue: Any, *args: object, **kwargs: object) -> object:
-        from amqp.exceptions import InternalError, NotFound, RecoverableConnectionError
+    def consume_and_reset(queue: Any, *args: object, **kwargs: object) -> object:
+        result = consume(queue, *args, **kwargs)
+        failing.pop(queue.name, None)
+        return result
 
-        quorum = (queue.queue_arguments or {}).get("x-queue-type") == "quorum"
-        if quorum and isinstance(sys.exception(), (InternalError, NotFound)):
+    def delete_if_broken(queue: Any, *args: object, **kwargs: object) -> object:
+        replicated = (queue.queue_arguments or {}).get("x-queue-type") in ("quorum", "stream")
+        if replicated and isinstance(sys.exception(), (InternalError, NotFound)):
             now = time.monotonic()
             first, last = failing.pop(queue.name, (now, now))
             if now - last > QUEUE_FAILURE_GAP:
                 first = now
             if now - first < QUEUE_BROKEN_AFTER:
                 failing[queue.name] = (first, now)
-                raise RecoverableConnectionError(f"hastack keeps queue {queue.name}, which may be electing a leader")
+                logging.getLogger(__name__).warning("Keeping queue %s, which may be electing a leader", queue.name)
+                time.sleep(1)  # The reply thread retries without a pause.
+                raise RecoverableConnectionError(f"queue {queue.name} is unavailable")
         return delete(queue, *args, **kwargs)
 
-    module.Queue.delete = wrapper
+    module.Queue.consume, module.Queue.delete = consume_and_reset, delete_if_broken
 
 
 FIXES = {"ssl": fix_ssl, "kombu.connection": fix_kombu, "kombu.entity": fix_queue_deletion}
