@@ -1,4 +1,4 @@
-// Which plans are refused for a host that left the spec. test/real/small-cloud.test.ts asks the real services.
+// Which plans are refused for a host that left the spec. test/real/three-servers.test.ts asks the real services.
 import { expect, it, vi } from 'vitest';
 import { COMPONENTS } from '../components/registry.gen.ts';
 import type { PlannedCluster } from '../engine/plan.ts';

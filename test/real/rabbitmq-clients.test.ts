@@ -1,4 +1,4 @@
-// An OpenStack service must leave a RabbitMQ node that accepts connections but does not answer. On deployed twins:
+// The workarounds for RabbitMQ clients, each compared with the stock libraries. On deployed twins:
 //   HASTACK_TWINS=examples/three-controllers.yaml npx vitest run --project real test/real/rabbitmq-clients.test.ts
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -12,16 +12,29 @@ import { SPEC, TWINS, healthy, on } from './support/running-twins.ts';
 import { labOf } from './support/stock-client.ts';
 
 const MOVED = /Reconnected to AMQP server on 10.10.10.1[12]/;
+/** `-S` skips .pth files, and with them the workarounds. */
+const STOCK_PYTHON = 'env PYTHONPATH=/usr/lib/python3/dist-packages python3 -S';
 const log = async (name: string) => on('ctl1', `cat /run/${name}.log`);
 
+it.skipIf(TWINS === undefined)(
+  'a queued request survives an error of its queue',
+  { timeout: 10 * MINUTES },
+  async () => {
+    await installListener('rpc-consume-error.py');
+    expect(await on('ctl1', 'python3 /run/rpc-listener.py')).toContain('received');
+    expect(await on('ctl1', `${STOCK_PYTHON} /run/rpc-listener.py`)).toContain('lost');
+  },
+);
+
 it.skipIf(TWINS === undefined)('a consumer leaves a frozen broker', { timeout: 10 * MINUTES }, async () => {
-  await healthy();
-  onTestFinished(async () => {
-    await on('ctl3', 'systemctl kill -s CONT rabbitmq-server');
-    await healthy();
-    await on('ctl1', 'rabbitmqctl delete_vhost listener; rabbitmqctl delete_user listener');
-  }, 5 * MINUTES);
-  await startListeners();
+  await installListener('rpc-listener.py');
+  for (const [name, python] of Object.entries({ fixed: 'python3', stock: STOCK_PYTHON })) {
+    await on(
+      'ctl1',
+      `systemd-run -p Type=exec -p StandardError=truncate:/run/${name}.log ${python} /run/rpc-listener.py`,
+    );
+    await until(`${name} listens`, 40, async () => (await log(name)).includes('listening'));
+  }
   await on('ctl3', 'systemctl kill -s STOP rabbitmq-server');
   const frozen = Date.now();
   // The kernel of a frozen broker acknowledges packets, so the client takes 45 s to give up its connection.
@@ -33,8 +46,14 @@ it.skipIf(TWINS === undefined)('a consumer leaves a frozen broker', { timeout: 1
   expect(await log('stock')).not.toMatch(MOVED);
 });
 
-/** Both connect to ctl3. `python3 -S` skips .pth files, and with them the workaround. */
-async function startListeners(): Promise<void> {
+/** On ctl1, with a temporary account and ctl3 as its first broker. */
+async function installListener(file: string): Promise<void> {
+  await healthy();
+  onTestFinished(async () => {
+    await on('ctl3', 'systemctl kill -s CONT rabbitmq-server');
+    await healthy();
+    await on('ctl1', 'rabbitmqctl delete_vhost listener; rabbitmqctl delete_user listener');
+  }, 5 * MINUTES);
   const password = randomUUID();
   const brokers = [13, 11, 12].map((host) => `listener:${password}@10.10.10.${host}:5671`);
   const config = [
@@ -43,17 +62,13 @@ async function startListeners(): Promise<void> {
     '[oslo_messaging_rabbit]',
     ...Object.entries(RABBIT).map(([key, value]) => `${key} = ${String(value)}`),
   ].join('\n');
-  const program = await readFile(new URL('support/rpc-listener.py', import.meta.url), 'utf8');
+  const program = await readFile(new URL(`support/${file}`, import.meta.url), 'utf8');
   const script = sh`set -e
 umask 077
 printf %s ${config} > /run/rpc-listener.conf
 printf %s ${program} > /run/rpc-listener.py
 rabbitmqctl add_vhost listener < /dev/null
 echo ${password} | rabbitmqctl add_user listener
-rabbitmqctl set_permissions -p listener listener '.*' '.*' '.*' < /dev/null
-systemd-run -p Type=exec -p StandardError=truncate:/run/fixed.log python3 /run/rpc-listener.py
-systemd-run -p Type=exec -p StandardError=truncate:/run/stock.log -E PYTHONPATH=/usr/lib/python3/dist-packages python3 -S /run/rpc-listener.py`;
+rabbitmqctl set_permissions -p listener listener '.*' '.*' '.*' < /dev/null`;
   expect(await consoleRun(await labOf(SPEC), 'ctl1', script)).toMatchObject({ code: 0 });
-  for (const name of ['fixed', 'stock'])
-    await until(`${name} listens`, 40, async () => (await log(name)).includes('listening'));
 }

@@ -49,6 +49,11 @@ describe('three servers in use', { timeout: 60 * MINUTES }, () => {
     await assertTenantIntact(await cloud.lab());
   });
 
+  it('apply refuses to drop hosts with instances and OSDs', async () => {
+    const renamed = cloud.withEdit((text) => text.replaceAll(/^ {2}srv([23]):/gm, '  new$1:'), 'apply --yes');
+    await expect(renamed).rejects.toThrow(/srv3 is no longer in the spec but still has 1 OSD.*still has \d+ instance/s);
+  });
+
   it('a second apply changes nothing', async () => applyAgain(cloud));
   it('verify passes', async () => verify(cloud));
   it('verify --clean succeeds', async () => {

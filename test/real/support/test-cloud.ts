@@ -72,6 +72,13 @@ export class TestCloud {
     await this.hastack('apply --cloud --yes');
   }
 
+  /** Runs a command on a spec that is edited for this command only. */
+  async withEdit(edit: (text: string) => string, command: string): Promise<string> {
+    const text = await readFile(this.#copy, 'utf8');
+    await writeFile(this.#copy, edit(text));
+    return this.hastack(command).finally(async () => writeFile(this.#copy, text));
+  }
+
   /** Removes twins of its own. Twins that stay get their original `cloud:` back, so a test can run again. */
   async close(): Promise<void> {
     if (TWINS === undefined && process.env['HASTACK_KEEP_TWINS'] !== '1') {
