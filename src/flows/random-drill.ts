@@ -85,7 +85,7 @@ async function withWriters<T>(
       const instance = await instanceIfAny(run, bench, [
         { probes: ['instance-records'], writersOn: drill.members('nova-compute') },
       ]);
-      if (instance === undefined && 'cinder' in run.cluster.services)
+      if (instance === undefined && 'cinder' in drill.cluster.services)
         run.engine.emit({ event: 'warning', message: 'without test instances, the verdict is inconclusive at best' });
       const targets = { ...drill.probes.targets, ...(instance && { instance: instance.reached }) };
       return { result: await act({ ...drill, probes: { ...drill.probes, targets } }), leftBehind: await cleanUp() };
