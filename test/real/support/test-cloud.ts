@@ -76,7 +76,11 @@ export class TestCloud {
   async withEdit(edit: (text: string) => string, command: string): Promise<string> {
     const text = await readFile(this.#copy, 'utf8');
     await writeFile(this.#copy, edit(text));
-    return this.hastack(command).finally(async () => writeFile(this.#copy, text));
+    try {
+      return await this.hastack(command);
+    } finally {
+      await writeFile(this.#copy, text);
+    }
   }
 
   /** Removes twins of its own. Twins that stay get their original `cloud:` back, so a test can run again. */
