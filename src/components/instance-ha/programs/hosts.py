@@ -28,6 +28,7 @@ REPORT_AFTER = 15
 NO_TARGET_DEADLINE = 300
 POWER_ON_EVERY = 60
 POWER_ON_DEADLINE = 300
+REJOIN_DEADLINE = 900
 CLEANUP_DEADLINE = 1200
 
 
@@ -109,6 +110,10 @@ class ComputeHost:
             return False
         return self.power() is Power.OFF
 
+    def is_stuck(self) -> bool:
+        """Only reported: the host may be running its guests, or somebody may be updating its firmware."""
+        return self.record.was_powered_on and self.system.time() - self.record.released >= REJOIN_DEADLINE
+
     def step(self, free_slots: int) -> list[dict[str, str]]:
         """The second half. Returns the instances that stay down."""
         instances = Instances(self.context, self.name, self.record)
@@ -119,7 +124,7 @@ class ComputeHost:
             self.power_on()
             instances.refresh(may_adopt=False)
             self.has_instances = bool(instances.protected())
-            return instances.left("it waits for its host")
+            return instances.left("its host is on but has not rejoined" if self.is_stuck() else "it waits for its host")
         if self.state is State.RETURNING:
             self.enable()
         if self.record.jobs:

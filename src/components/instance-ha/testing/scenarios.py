@@ -177,6 +177,18 @@ class Hosts(Scenario):
         self.world.power_off(self.a)
         self.until(lambda: self.a.is_on, 280)
 
+    def test_host_that_is_powered_on_but_never_rejoins_is_reported_and_evacuated_once_fenced(self) -> None:
+        self.start(converged=True)
+        self.cloud.api.is_down, self.a.has_link = True, False
+        self.world.wait(260)
+        self.cloud.api.is_down = False
+        self.world.wait(600)
+        self.assertEqual((self.a.is_on, self.left()), (True, {"vm": "it waits for its host"}))
+        self.world.wait(400)
+        self.assertEqual(self.left(), {"vm": "its host is on but has not rejoined"})
+        self.pacemaker.fence(self.a)
+        self.until(self.is_evacuated)
+
     def test_gate_stays_closed_while_nova_cannot_tell(self) -> None:
         self.start()
         self.world.planned += ["HTTP 503", "cell database is down"]
