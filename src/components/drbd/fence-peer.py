@@ -48,6 +48,8 @@ class Config(NamedTuple):
     constraint_id: str
     constraint_xml: str
     witness: str | None
+    score_attribute: str
+    up_to_date_score: int
     link_attribute: str
     link_seconds: float
     handover_seconds: float
@@ -138,8 +140,15 @@ def should_hand_over(config: Config) -> bool:
         time.sleep(config.poll_seconds)
     if constraint_owner(config) != "":
         return False
-    link = run("attrd_updater", "--query", "--name", config.link_attribute, "--node", config.peer)
-    return re.search('value="[1-9]', link or "") is not None and peer_responds(config)
+    # A peer whose disk has failed is behind without a constraint, because it stays connected.
+    is_promotable = peer_attribute(config, config.score_attribute) >= config.up_to_date_score
+    return is_promotable and peer_attribute(config, config.link_attribute) > 0 and peer_responds(config)
+
+
+def peer_attribute(config: Config, name: str) -> int:
+    """0 if it is not set or cannot be read."""
+    match = re.search(r'value="(\d+)"', run("attrd_updater", "--query", "--name", name, "--node", config.peer) or "")
+    return int(match[1]) if match else 0
 
 
 def hand_over(config: Config) -> None:

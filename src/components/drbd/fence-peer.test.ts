@@ -33,12 +33,17 @@ interface Scenario {
   readonly settings?: object;
 }
 
+function peerAttributes({ link, score }: { readonly link: string; readonly score: string }): string {
+  return `value=$(case $3 in mirror-link) ${link} ;; master-mirror) ${score} ;; esac) || exit
+echo "name=\\"$3\\" host=\\"$5\\" value=\\"$value\\""`;
+}
+
 const STUBS = {
   logger: ':',
   ping: ':',
   crm_node: 'echo 1',
   crmadmin: 'echo "Controller on srv2 in state S_NOT_DC: ok"',
-  attrd_updater: `echo 'name="mirror-link" host="srv2" value="1"'`,
+  attrd_updater: peerAttributes({ link: 'echo 1', score: 'echo 1000' }),
   crm_attribute: 'echo "$4 $2 $7" >>$ROOT/log',
   cibadmin: `[ "$1" != --create ] || echo "<constraints>$5</constraints>" >$ROOT/created
 [ "$1" = --query ] || { ! flock -n $ROOT/lock echo unlocked && echo "constraint $1"; exit; } >>$ROOT/log
@@ -135,9 +140,14 @@ it.each<readonly [string, Scenario, readonly unknown[]]>([
   ],
   [
     'continues when both have lost the witness',
-    { cibs: [cib(ONLINE)], stubs: { ping: 'exit 1', attrd_updater: `echo 'value="0"'` } },
+    { cibs: [cib(ONLINE)], stubs: { ping: 'exit 1', attrd_updater: peerAttributes({ link: 'echo 0', score: 'echo 1000' }) } },
     [CREATE, 4],
   ],
+  ...['exit 105', 'echo', 'echo 10'].map((score): [string, Scenario, unknown[]] => [
+    `does not hand over to a peer without an UpToDate disk (${score})`,
+    { cibs: [cib(ONLINE)], stubs: { ping: 'exit 1', attrd_updater: peerAttributes({ link: 'echo 1', score }) } },
+    [CREATE, 4],
+  ]),
   [
     'continues without a witness',
     { cibs: [cib(ONLINE)], stubs: { ping: 'exit 1' }, settings: { witness: null } },

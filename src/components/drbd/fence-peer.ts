@@ -8,7 +8,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { absent, file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { longestPowerOff } from '../pacemaker/fencing.ts';
-import { BOTH_HAVE_LOOKED, LINK } from '../shared/mirror-link.ts';
+import { BOTH_HAVE_LOOKED, LINK, UP_TO_DATE } from '../shared/mirror-link.ts';
 import { MIRROR } from '../shared/mirror-place.ts';
 import { FENCE_CONSTRAINT, fenceConstraint } from './fence-constraint.ts';
 
@@ -30,6 +30,8 @@ export function fenceHandler(ctx: HostContext): readonly Resource[] {
     constraint_id: FENCE_CONSTRAINT,
     constraint_xml: fenceConstraint(ctx.host.name),
     witness: witness === undefined ? null : ctx.addressOf(witness, 'internal'),
+    score_attribute: UP_TO_DATE.attribute,
+    up_to_date_score: Number(UP_TO_DATE.value),
     link_attribute: LINK,
     link_seconds: BOTH_HAVE_LOOKED,
     // If the primary resumed earlier and a slow BMC then cut its power, the peer would be stale and neither could serve.

@@ -31,7 +31,7 @@ const PREFERENCE = '100000';
  * DRBD's agent scores an UpToDate disk at least 1000, and vetoes promotion by deleting its score. Pacemaker counts that as only -1,
  * which the preference would override. Manual: ocf_linbit_drbd(7), adjust_master_score.
  */
-const UP_TO_DATE = {
+export const UP_TO_DATE = {
   id: `${LINK}-up-to-date`,
   attribute: `master-${MIRROR}`,
   operation: 'gte',
