@@ -81,13 +81,23 @@ def fix_queue_deletion(module: ModuleType) -> None:
 
     from amqp.exceptions import InternalError, NotFound, RecoverableConnectionError
 
-    consume, delete = module.Queue.consume, module.Queue.delete
+    consume, declare, delete = module.Queue.consume, module.Queue.declare, module.Queue.delete
     failing: dict[str, tuple[float, float]] = {}
 
     def consume_and_reset(queue: Any, *args: object, **kwargs: object) -> object:
         result = consume(queue, *args, **kwargs)
         failing.pop(queue.name, None)
         return result
+
+    def declare_or_retry(queue: Any, *args: object, **kwargs: object) -> object:
+        # After NOT_FOUND, oslo.messaging ignores the refused deletion and declares again. A second one would be fatal.
+        was_kept = queue.name in failing and isinstance(sys.exception(), NotFound)
+        try:
+            return declare(queue, *args, **kwargs)
+        except NotFound as error:
+            if was_kept:
+                raise RecoverableConnectionError(f"queue {queue.name} is unavailable") from error
+            raise
 
     def delete_if_broken(queue: Any, *args: object, **kwargs: object) -> object:
         replicated = (queue.queue_arguments or {}).get("x-queue-type") in ("quorum", "stream")
@@ -103,7 +113,9 @@ def fix_queue_deletion(module: ModuleType) -> None:
                 raise RecoverableConnectionError(f"queue {queue.name} is unavailable")
         return delete(queue, *args, **kwargs)
 
-    module.Queue.consume, module.Queue.delete = consume_and_reset, delete_if_broken
+    module.Queue.consume = consume_and_reset
+    module.Queue.declare = declare_or_retry
+    module.Queue.delete = delete_if_broken
 
 
 FIXES = {"ssl": fix_ssl, "kombu.connection": fix_kombu, "kombu.entity": fix_queue_deletion}
