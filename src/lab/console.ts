@@ -2,7 +2,7 @@
 // The script travels on stdin, so nothing of it shows in any process list. When the deadline passes the whole
 // process group is killed; a twin that is off is an error. Contained like the twin itself.
 // Manuals: nsenter(1), setpriv(1), capabilities(7).
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { twinGroupFiles } from './cgroup.ts';
 import { HastackError } from '../model/error.ts';
 import { type Argv, type CommandOutput, tryCommand } from './command.ts';
@@ -54,7 +54,7 @@ async function entered(lab: Lab, running: RunningTwin, program: ConsoleProgram):
 function containerEntry(init: number): Argv {
   const groups = twinGroupFiles(readFileSync(`/proc/${init}/cgroup`, 'utf8'));
   const capabilities = capabilityParameters(readFileSync(`/proc/${init}/status`, 'utf8'));
-  const namespaces = ['--mount', '--uts', '--ipc', '--net'];
+  const namespaces = ['--mount', '--uts', '--ipc', '--net', ...(existsSync(`/proc/${init}/ns/time`) ? ['--time'] : [])];
   const nsenter = ['nsenter', `--target=${init}`];
   const forking = [...nsenter, '--pid', '--no-fork', '--', 'sh', '-c', WAIT_SCRIPT, 'wait'];
   const entering: Argv = ['sh', '-c', JOIN_SCRIPT, 'join', String(groups.length), ...groups];

@@ -79,6 +79,16 @@ else
 fi
 `;
 
+// A time namespace makes the uptime start again at each boot: instance HA reads it to learn that a host has been off.
+// /proc/uptime and the start times of processes both follow CLOCK_BOOTTIME. Manual: time_namespaces(7).
+const OWN_UPTIME = `
+if unshare --time --fork true 2>/dev/null; then
+  set -- sh -c 'exec unshare --time --fork --boottime "-$(cut -d. -f1 /proc/uptime)" "$@"' uptime "$@"
+else
+  echo "time namespaces are not available: this twin sees the uptime of the machine"
+fi
+`;
+
 /**
  * Its root: disk, writable, merged, lower layers. What a twin has written outlives it in this machine's page cache, so its disk
  * need not wait for the machine's: barrier=0 makes an fsync sixteen times as fast, and a schema on three members of Galera has
@@ -88,6 +98,7 @@ export const START_CONTAINER = `${BEGIN}
 disk=$1 writable=$2 merged=$3 lower=$4
 shift 4
 ${MEMORY_VIEW}
+${OWN_UPTIME}
 mount -o loop,noatime,barrier=0 "$disk" "$writable"
 rm -rf "$writable/work"
 mkdir -p "$writable/work"
