@@ -51,21 +51,23 @@ export async function fillCloud(call: Call<OsCloudFlag>, file: string, { emit, m
   return 0;
 }
 
-export async function cloudText({ changes, retained = [], unread }: PlannedCloud, color: boolean): Promise<string> {
+export async function cloudText({ changes, retained = [], warnings = [], unread }: PlannedCloud, color: boolean): Promise<string> {
   if (unread !== undefined) return `What the cloud holds: ${unread}\n`;
   const [{ renderObjects, renderRetained }, { styleFor }] = await Promise.all([
     import('../render/objects.ts'),
     import('../render/style.ts'),
   ]);
-  return `${renderRetained(retained)}${renderObjects(changes, styleFor(color))}`;
+  const warned = warnings.map((text) => `warning: ${text}\n`).join('');
+  return `${warned}${renderRetained(retained)}${renderObjects(changes, styleFor(color))}`;
 }
 
 /** For programs: no ids that mean nothing outside, no positions of what is right. */
-export function cloudDocument({ changes, retained = [], unread }: PlannedCloud) {
+export function cloudDocument({ changes, retained = [], warnings, unread }: PlannedCloud) {
   const kept = retained.map(({ found: { kind, key }, until }) => ({ kind, key, until }));
   return {
     changes: changes.map(documentOf),
     ...(kept.length === 0 ? {} : { retained: kept }),
+    ...(warnings === undefined ? {} : { warnings }),
     ...(unread === undefined ? {} : { unread }),
   };
 }

@@ -5,18 +5,19 @@ import { HastackError } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
 import type { RunInput } from '../phases/run.ts';
 import type { SpecCheck } from '../spec/check.ts';
+import { LDAP_CA_KEY, LDAP_PASSWORD_KEY, readLdapCa, readLdapPassword, withLdapFiles } from './ldap-files.ts';
 import type { World } from './world.ts';
 
 /** The cluster with what its files say, but for secrets: these come beside it. */
 export async function withSpecFiles(
   cluster: Cluster,
   world: Pick<World, 'files' | 'clock'>,
-): Promise<Pick<RunInput, 'cluster' | 'publicCertificate' | 'cephKeys' | 'mailPassword'>> {
+): Promise<Pick<RunInput, 'cluster' | 'publicCertificate' | 'cephKeys' | 'mailPassword' | 'ldapPassword'>> {
   const { apt } = cluster;
   const key = apt.key === undefined ? undefined : await readAptKey(apt.key, world);
   const keyed = key === undefined ? cluster : { ...cluster, apt: { ...apt, key } };
   const read = { ...(await withCephFiles(keyed, world)), ...(await readMailPassword(cluster, world)) };
-  return { ...read, ...(await readPublicCertificate(cluster, world)) };
+  return { ...read, ...(await withLdapFiles(read.cluster, world)), ...(await readPublicCertificate(cluster, world)) };
 }
 
 /** For `check`: what `apply` would refuse. The files of Ceph and the mail password have spec rules. */
@@ -25,7 +26,7 @@ export async function specFileFindings(
   world: Pick<World, 'files' | 'clock'>,
 ): Promise<readonly Finding[]> {
   if (cluster === undefined) return [];
-  const { apt, tls } = cluster;
+  const { apt, tls, ldap } = cluster;
   const named = Object.entries({ 'tls.public.certificate': tls.publicCertificate, 'tls.public.key': tls.publicKey });
   const faults = await Promise.all(
     named.map(async ([key, file]) => (file === undefined ? [] : faultOf(readNamed(world, file, key), () => key))),
@@ -33,6 +34,8 @@ export async function specFileFindings(
   const keyOf = (file?: string): string => named.find((each) => each[1] === file)?.[0] ?? 'tls.public';
   if (faults.flat().length === 0) faults.push(await faultOf(readPublicCertificate(cluster, world), keyOf));
   if (apt.key !== undefined) faults.push(await faultOf(readAptKey(apt.key, world), () => 'apt.key'));
+  if (ldap !== undefined) faults.push(await faultOf(readLdapPassword(ldap, world), () => LDAP_PASSWORD_KEY));
+  if (ldap?.ca !== undefined) faults.push(await faultOf(readLdapCa(ldap.ca.file, world), () => LDAP_CA_KEY));
   return faults.flat().map(({ key, error: { at, message, hint } }) => ({
     rule: 'spec.named-file',
     severity: 'critical',

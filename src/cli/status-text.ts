@@ -12,7 +12,7 @@ export function statusText(status: Status): string {
     const own = status.checks.filter((check) => check.component === component);
     const left = status.redundancy.find((each) => each.component === component);
     const spare = left === undefined ? '' : `, may lose ${left.mayLose} more`;
-    return `${component.padEnd(14)} ${own.filter((check) => check.ok).length}/${own.length} checks ok${spare}`;
+    return `${component.padEnd(14)} ${own.filter((check) => check.ok && !check.warning).length}/${own.length} checks ok${spare}`;
   });
   const away = new Set(status.unreachable.map(({ host }) => host));
   const out = new Set(status.outOfUse.map(({ host }) => host));
@@ -23,6 +23,9 @@ export function statusText(status: Status): string {
       .map(({ host, reason }) => `unreachable: ${host}: ${withoutHost(reason, host)}`),
     ...status.outOfUse.map((absence) => absenceText(absence, away.has(absence.host))),
     ...problems.map(({ component, host, name, detail }) => `not ok: ${host}: ${component}: ${name}: ${detail}`),
+    ...status.checks.flatMap(({ warning, component, host, detail }) =>
+      warning ? [`warning: ${host}: ${component}: ${detail}`] : [],
+    ),
     ...lines,
     ...status.vips
       .filter(({ holders }) => holders.length > 0 || status.asking.length === 0)

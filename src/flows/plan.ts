@@ -7,6 +7,7 @@ import { cloudWorkOf, lookAtCloud } from '../phases/cloud-objects.ts';
 import type { PlannedCloud } from '../phases/cloud-objects.ts';
 import { desiredOf } from '../phases/desired.ts';
 import { NO_RENEWAL, WHAT_IS_DUE, identityWish, keptIdentity } from '../phases/identity.ts';
+import { ldapRefusals } from '../phases/ldap-change.ts';
 import { stateElsewhere, stateIsElsewhere } from '../phases/missing-state.ts';
 import { observe } from '../phases/observation.ts';
 import { removedHostRefusals } from '../phases/removed-hosts.ts';
@@ -34,7 +35,8 @@ export async function planFlow(input: RunInput): Promise<PlanResult> {
       { cluster, deployed, sessions: connections.sessions, emit, ...stop },
       read,
     );
-    const planned = { ...read, plan: { ...read.plan, refusals: [...read.plan.refusals, ...removed] } };
+    const ldap = await ldapRefusals({ cluster, sessions: connections.sessions, ...stop }, read);
+    const planned = { ...read, plan: { ...read.plan, refusals: [...read.plan.refusals, ...removed, ...ldap] } };
     emit(planReady(planned.plan));
     if (input.limit !== undefined) return planned;
     const work = cloudWorkOf({ input, context: { cluster, deployed, identity } });

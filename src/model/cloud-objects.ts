@@ -31,6 +31,12 @@ export const REMOVED_IN_ORDER: readonly ObjectKind[] = [
 
 export const MOST_STUDENTS = 1000;
 
+/** From Keystone's schema for projects. */
+export const LONGEST_PROJECT_NAME = 64;
+
+/** Stands for each student of a course that follows a directory group, until the group has been read. */
+export const ANY_STUDENT = '{student}';
+
 export type Value = string | number | boolean | null | readonly Value[] | { readonly [key: string]: Value };
 export type Fields = Readonly<Record<string, Value>>;
 
@@ -117,6 +123,24 @@ export function mergedObjects(objects: readonly WantedObject[]): readonly Wanted
     );
   }
   return [...merged.values()];
+}
+
+/** A course whose students are the members of a directory group. */
+export interface GroupCourse extends Pick<WantedObject, 'at'> {
+  readonly name: string;
+  readonly group: string;
+  /** Of the keys of its projects: `Default/algo-`. */
+  readonly prefix: string;
+}
+
+/** From the projects of `ANY_STUDENT`. */
+export function groupCoursesIn(wanted: readonly WantedObject[]): readonly GroupCourse[] {
+  return wanted.flatMap((object) => {
+    const group = object.once?.['studentGroup'];
+    if (typeof group !== 'string') return [];
+    const prefix = object.key.slice(0, -ANY_STUDENT.length);
+    return [{ name: ownName(prefix).slice(0, -1), group, prefix, at: object.at }];
+  });
 }
 
 interface Party {

@@ -1,6 +1,7 @@
 // The resolved cluster: the spec with every default filled in and every name looked up.
 // Everything below `spec` reads this and never the YAML.
 import type { AlertReceivers } from './alert-receivers.ts';
+import type { Ldap } from './ldap.ts';
 import type { Capability } from './capability.ts';
 import type { ExistingCeph } from './ceph.ts';
 import type { DiskChoice } from './disks.ts';
@@ -163,7 +164,9 @@ export interface Cluster {
   readonly existingCeph?: ExistingCeph;
   /** Of the service `monitoring`. */
   readonly alertReceivers?: AlertReceivers;
-  /** Keystone domains other than Default that `cloud:` and its files name. */
+  /** Of the service `keystone`. */
+  readonly ldap?: Ldap;
+  /** Keystone domains other than Default that the spec and its files name. */
   readonly loginDomains?: readonly string[];
   /** Those of `services` that are only planned; in clusters that predictions are made of. */
   readonly onlyPlanned?: readonly string[];

@@ -365,6 +365,8 @@ interface CheckAbout {
    * where a restart interrupts nothing but requests.
    */
   readonly restarts?: string;
+  /** Of something outside the cluster. A failure is a warning: the cluster stays healthy, and nothing waits for it. */
+  readonly advisory?: true;
 }
 
 /** EX_TEMPFAIL of sysexits.h. */

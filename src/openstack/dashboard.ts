@@ -9,6 +9,8 @@ export interface DashboardLogin {
   readonly url: string;
   readonly user: string;
   readonly password: string;
+  /** Default unless given. */
+  readonly domain?: string;
   readonly deadlineMs: number;
   readonly signal?: AbortSignal | undefined;
 }
@@ -35,7 +37,7 @@ export async function logInToDashboard(login: DashboardLogin): Promise<Dashboard
   if (fields['csrfmiddlewaretoken'] === undefined) throw new Error(`${form.url} has no log-in form`);
   const body = new URLSearchParams({ ...fields, username: login.user, password: login.password });
   // With several domains the form asks for one.
-  if (/name="domain"/.test(form.answer.body)) body.set('domain', 'Default');
+  if (/name="domain"/.test(form.answer.body)) body.set('domain', login.domain ?? 'Default');
   const page = await browser.open('POST', new URL(actionOf(form.answer.body), form.url).href, {
     body: body.toString(),
     referer: form.url,

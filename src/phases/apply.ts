@@ -7,6 +7,7 @@ import { planCluster, planReady } from '../engine/plan.ts';
 import type { PlannedCluster } from '../engine/plan.ts';
 import { lockCluster } from './cluster-lock.ts';
 import { requireOwnBmcs } from './fencing.ts';
+import { requireSafeLdapChange } from './ldap-change.ts';
 import { requireRemovedHostsEmpty } from './removed-hosts.ts';
 import type { Run } from './run.ts';
 import { copyState } from './state-copy.ts';
@@ -27,6 +28,7 @@ export async function applyPhase(
   run.engine.emit(planReady(first.plan));
   if (first.plan.changes.length > 0) {
     await requireRemovedHostsEmpty({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
+    await requireSafeLdapChange({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
     await requireWayIn(run, connections.sessions);
     await requireOwnBmcs(run, connections.sessions);
   }

@@ -56,4 +56,6 @@ export async function awaitHealthy(
 function tellOpen({ engine }: Run, results: readonly CheckResult[]): void {
   const open = results.flatMap(({ mendsItself, name, detail }) => (mendsItself ? [`${name}: not yet. ${detail}`] : []));
   for (const message of new Set(open)) engine.emit({ event: 'note', message });
+  const warnings = results.flatMap(({ warning, detail }) => (warning ? [detail] : []));
+  for (const message of new Set(warnings)) engine.emit({ event: 'warning', message });
 }

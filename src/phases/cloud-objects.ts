@@ -6,7 +6,7 @@ import { plural } from '../lib/text.ts';
 import type { Clock, RandomBytes } from '../model/clock.ts';
 import { isRemoval, namesIn, removalText } from '../model/cloud-objects.ts';
 import type { FoundObject, ObjectChange, Removal, Retained, WantedObject } from '../model/cloud-objects.ts';
-import { HastackError } from '../model/error.ts';
+import { HastackError, formatPosition } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
 import { steadyHttpClient } from '../net/steady-http.ts';
 import type { HttpClient, HttpTrust } from '../net/http.ts';
@@ -15,6 +15,7 @@ import { openSession } from '../openstack/session.ts';
 import type { CredentialLogin, Login, Session } from '../openstack/session.ts';
 import { applyObjects, combined } from '../operations/cloud/apply.ts';
 import type { Failure } from '../operations/cloud/apply.ts';
+import { withHeld } from '../operations/cloud/directory.ts';
 import { withGiven } from '../operations/cloud/given.ts';
 import type { CloudPlan } from '../operations/cloud/grace.ts';
 import type { ConversionGuard } from '../operations/cloud/maker.ts';
@@ -34,6 +35,7 @@ import { conversionGuard } from './conversion-space.ts';
 import type { Run } from './run.ts';
 import { borrowedRoles } from '../store/borrowed-roles.ts';
 import { givenRights, isRight, keepRights, rightsIn } from '../store/given-rights.ts';
+import type { Right } from '../store/given-rights.ts';
 import { keepUserPasswords, userPasswordsFile } from '../store/user-passwords.ts';
 
 export interface CloudAccess {
@@ -41,6 +43,8 @@ export interface CloudAccess {
   readonly trust: HttpTrust;
   /** Whose objects they are: the cluster, or the name in a file for another cloud. */
   readonly owner: string;
+  /** The read-only domain of the cluster's directory. */
+  readonly ldapDomain?: string | undefined;
   readonly clock: Clock;
   readonly signal?: AbortSignal | undefined;
 }
@@ -81,23 +85,29 @@ export function cloudAccessOf({ input, context }: Pick<Run, 'input' | 'context'>
   if (!context.deployed.some(({ component }) => component.id === 'keystone')) return undefined;
   const { cluster, clock, signal } = input;
   const login = administrator(clusterContext(context));
-  return { login, trust: trustOf({ input, context }), owner: cluster.name, clock, signal };
+  return { login, trust: trustOf({ input, context }), owner: cluster.name, ldapDomain: cluster.ldap?.domain, clock, signal };
 }
 
 interface Open extends CloudFound, CloudPlan {
   readonly client: HttpClient;
   readonly session: Session;
+  /** Rights of earlier runs that cannot be compared without the directory. */
+  readonly held: readonly Right[];
 }
 
-export async function planCloud(work: CloudWork): Promise<CloudPlan> {
-  return withCloud(work, async ({ changes, retained }) => ({ changes, retained }));
+export async function planCloud(work: CloudWork): Promise<CloudPlan & Pick<PlannedCloud, 'warnings'>> {
+  return withCloud(work, async ({ changes, retained, directory }) => {
+    const mistakes = directory.mistakes.map(({ at, message }) => `${at === undefined ? '' : `${formatPosition(at)}: `}${message}`);
+    const warnings = [...directory.warnings, ...mistakes];
+    return { changes, retained, ...(warnings.length === 0 ? {} : { warnings }) };
+  });
 }
 
 /** All that is there, for who writes it down. */
 export async function foundInCloud(access: CloudAccess): Promise<readonly FoundObject[]> {
-  const { owner, signal } = access;
+  const { owner, ldapDomain, signal } = access;
   return withSession(access, async (_client, session) => {
-    const read = { session, mark: markOf(owner), signal };
+    const read = { session, mark: markOf(owner), ldapDomain, signal };
     return answered(access, async () => readWholeCloud(read));
   });
 }
@@ -105,6 +115,8 @@ export async function foundInCloud(access: CloudAccess): Promise<readonly FoundO
 export interface PlannedCloud {
   readonly changes: readonly ObjectChange[];
   readonly retained?: readonly Retained[];
+  /** What could not be compared because of the directory. */
+  readonly warnings?: readonly string[];
   /** Why it could not be compared. */
   readonly unread?: string;
 }
@@ -124,6 +136,7 @@ export async function lookAtCloud(work: CloudWork, deployed: boolean): Promise<P
 export async function applyCloud(work: CloudWork, mayRemove: MayRemove): Promise<number> {
   await revokeLeftoverRoles(work);
   return withCloud(work, async (open) => {
+    for (const message of open.directory.warnings) work.emit({ event: 'warning', message });
     const removals = open.changes.filter(isRemoval);
     const possible = removals.filter(({ blocked }) => blocked === undefined);
     const may = possible.length === 0 ? 'yes' : await mayRemove(possible);
@@ -142,10 +155,8 @@ export async function applyCloud(work: CloudWork, mayRemove: MayRemove): Promise
       may === 'not-asked' ? possible : [],
       removals.filter(({ blocked }) => blocked !== undefined),
     );
-    const error =
-      failures.length === 0
-        ? refusal
-        : combined([...failures.map((failure) => failure.error), ...(refusal ? [refusal] : [])]);
+    const errors = [...failures.map((failure) => failure.error), ...open.directory.mistakes];
+    const error = errors.length === 0 ? refusal : combined([...errors, ...(refusal ? [refusal] : [])]);
     if (error !== undefined) throw error;
     return changes.length;
   });
@@ -161,24 +172,24 @@ async function revokeLeftoverRoles(work: CloudWork): Promise<void> {
   );
 }
 
-/** A right stays on record until it is revoked, also while its project or user is in a grace period. */
-function recordRights({ stateRoot }: CloudWork, { wanted, found }: Open, done: readonly ObjectChange[]): void {
+/** A right stays on record until it is revoked, also while its project or user is in a grace period, or it is held. */
+function recordRights({ stateRoot }: CloudWork, { wanted, found, held }: Open, done: readonly ObjectChange[]): void {
   const revoked = new Set(done.filter(isRemoval).map((removal) => removal.found));
-  const rights = [...rightsIn(wanted), ...found.filter((each) => each.made && isRight(each) && !revoked.has(each))];
+  const rights = [...rightsIn(wanted), ...held, ...found.filter((each) => each.made && isRight(each) && !revoked.has(each))];
   keepRights(stateRoot, [...new Map(rights.map((right) => [`${right.kind} ${right.key}`, right])).values()]);
 }
 
 async function withCloud<T>(work: CloudWork, act: (open: Open) => Promise<T>): Promise<T> {
   return withSession(work, async (client, session) => {
-    const { signal, owner, stateRoot, clock, graceDays = 0 } = work;
+    const { signal, owner, ldapDomain, stateRoot, clock, graceDays = 0 } = work;
     const given = givenRights(stateRoot);
-    const reader = { session, mark: markOf(owner), signal };
-    const { wanted, ids, ...read } = await answered(work, async () => readCloud(reader, work.wanted, given));
+    const reader = { session, mark: markOf(owner), ldapDomain, signal };
+    const { wanted, ids, directory, ...read } = await answered(work, async () => readCloud(reader, work.wanted, given));
     refuseNamesakes(wanted, read.found);
     refuseRespellings(wanted, read.found);
-    const found = withGiven(read.found, { given, wanted: rightsIn(wanted) });
-    const plan = await answered(work, async () => reviewedPlan({ ...reader, wanted, found, given, graceDays, clock }));
-    return act({ client, session, ids, wanted, found, ...plan });
+    const { found, held } = withHeld(withGiven(read.found, { given, wanted: rightsIn(wanted) }), given, directory);
+    const plan = await answered(work, async () => reviewedPlan({ ...reader, wanted, found, given, groupCourses: directory.courses, graceDays, clock }));
+    return act({ client, session, ids, wanted, found, directory, held, ...plan });
   });
 }
 

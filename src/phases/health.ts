@@ -17,6 +17,8 @@ export interface CheckResult {
   readonly detail: string;
   /** Red, and on its way without anybody's help. */
   readonly mendsItself?: true;
+  /** An advisory check failed; `ok` is true all the same. */
+  readonly warning?: true;
 }
 
 interface HostCheck {
@@ -149,6 +151,7 @@ export function parseChecks(host: string, checks: readonly HostCheck[], output: 
       // timeout(1) ended it: what it had printed by then may read as if all was well.
       detail: code === '124' ? `no answer within ${CHECK_TIMEOUT} s` : detail.join(' ').trim(),
     };
+    if (!result.ok && each.check.advisory === true) return { ...result, ok: true, warning: true };
     return code === String(MENDS_ITSELF) ? { ...result, mendsItself: true } : result;
   });
 }

@@ -7,6 +7,7 @@ import { CEPH_FSID_SECRET } from '../model/volume-store.ts';
 import { cephUser } from '../model/ceph.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { CertificateContribution, Contributed, SecretContribution } from '../model/component.ts';
+import { LDAP_SECRET } from '../model/ldap.ts';
 import { formatRing } from '../lib/key-ring.ts';
 import { leafFacts } from '../lib/certificate-facts.ts';
 import type { LeafRequest, PemPair } from '../lib/x509.ts';
@@ -66,6 +67,8 @@ export interface IdentityWish extends Deployment {
   readonly cephKeys?: ReadonlyMap<string, string>;
   /** With which Alertmanager logs in to the mail server. */
   readonly mailPassword?: string;
+  /** With which Keystone binds to the directory. */
+  readonly ldapPassword?: string;
   /** What all boards let in, where none was kept for each: those of twins. */
   readonly access?: { readonly bmc?: { readonly password: string } };
 }
@@ -122,7 +125,7 @@ export function keptIdentity(wish: IdentityWish, keeper?: SecretReader): Identit
 }
 
 export function identityWish(
-  { cluster, clock, publicCertificate, cephKeys, mailPassword, access }: Omit<IdentityWish, 'deployed' | 'renew'>,
+  { cluster, clock, publicCertificate, cephKeys, mailPassword, ldapPassword, access }: Omit<IdentityWish, 'deployed' | 'renew'>,
   deployed: readonly Deployed[],
   renew: Renewals,
 ): IdentityWish {
@@ -134,16 +137,18 @@ export function identityWish(
     ...(publicCertificate === undefined ? {} : { publicCertificate }),
     ...(cephKeys === undefined ? {} : { cephKeys }),
     ...(mailPassword === undefined ? {} : { mailPassword }),
+    ...(ldapPassword === undefined ? {} : { ldapPassword }),
     ...(access === undefined ? {} : { access }),
   };
 }
 
 /** Those in files of the operator, never made or kept here. */
 function broughtSecrets(wish: IdentityWish): ReadonlyMap<string, string> {
-  const { mailPassword } = wish;
+  const { mailPassword, ldapPassword } = wish;
   return new Map([
     ...secretsOfCeph(wish),
     ...(mailPassword === undefined ? [] : [[MAIL_SECRET, mailPassword] as const]),
+    ...(ldapPassword === undefined ? [] : [[LDAP_SECRET, ldapPassword] as const]),
   ]);
 }
 

@@ -65,6 +65,8 @@ export interface RunInput {
   readonly cephKeys?: ReadonlyMap<string, string>;
   /** With which Alertmanager logs in to the mail server. */
   readonly mailPassword?: string;
+  /** With which Keystone binds to the directory. */
+  readonly ldapPassword?: string;
 }
 
 export interface Run {

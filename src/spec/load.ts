@@ -40,7 +40,7 @@ export async function loadSpec(path: string, today?: string): Promise<LoadedSpec
 }
 
 function withLoginDomains(check: SpecCheck, files: readonly CloudFile[]): SpecCheck {
-  const domains = loginDomains(files);
+  const domains = loginDomains(files, check.cluster?.ldap?.domain);
   if (check.cluster === undefined || domains.length === 0) return check;
   return { ...check, cluster: { ...check.cluster, loginDomains: domains } };
 }
@@ -102,7 +102,7 @@ async function loadCloud(
   );
   const files = resolved.map(({ file }) => file);
   const findings = [...others, ...resolved].flatMap((each) => each.findings);
-  return { files, findings: [...findings, ...checkCloud(files, cluster?.networks, today)], specFiles };
+  return { files, findings: [...findings, ...checkCloud(files, cluster, today)], specFiles };
 }
 
 /** Of a file that belongs to it, and stands by itself where hastack did not deploy the cloud. */

@@ -6,6 +6,7 @@ import { resolveAlertReceivers } from './alert-receivers.ts';
 import { Defaults } from './defaults.ts';
 import { resolveExistingCeph } from './existing-ceph.ts';
 import type { DefaultValue } from './defaults.ts';
+import { resolveLdap } from './ldap.ts';
 import { entriesOf, given, own } from './lookup.ts';
 import { presetNamed } from './presets/all.ts';
 import { DEFAULT_PRESET } from './presets/names.ts';
@@ -65,6 +66,7 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
       'alertReceivers',
       resolveAlertReceivers(spec, (path) => relativeTo(directory, path)),
     ),
+    ...given('ldap', resolveLdap(spec, (path) => relativeTo(directory, path))),
     overrides: { ...files, all: withProfile(tuning, files.all, defaults) },
     ...resolveAccess(spec, directory, defaults),
     twinProfile: [],

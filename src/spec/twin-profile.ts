@@ -29,7 +29,7 @@ export interface TwinnedCluster {
 }
 
 export function layTwinProfile(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
-  const steps = [layCeph, layNfs, layServices, layTunnels, layConfig, layAccess, layHosts];
+  const steps = [layCeph, layNfs, layLdap, layServices, layTunnels, layConfig, layAccess, layHosts];
   let current: TwinnedCluster = { cluster, differences: [] };
   for (const step of steps) {
     const next = step(current.cluster, settings);
@@ -64,6 +64,14 @@ function layNfs(cluster: Cluster, { nfsServer }: TwinSettings): TwinnedCluster {
     return changed(`services.${service}.server`, values, 'twins cannot reach it: one more twin stands in for it');
   });
   return { cluster: { ...cluster, services }, differences };
+}
+
+/** The settings stay, so the twins rehearse a cloud whose directory is down. */
+function layLdap(cluster: Cluster): TwinnedCluster {
+  if (cluster.ldap === undefined) return { cluster, differences: [] };
+  const values = { real: cluster.ldap.servers.join(', '), twin: 'unreachable, unless they run in the lab' };
+  const reason = "the lab has no uplink: log-ins, roles and courses of the directory's users are not rehearsed";
+  return { cluster, differences: [difference('services.keystone.ldap.servers', values, reason)] };
 }
 
 const UNSET = "hastack's default";

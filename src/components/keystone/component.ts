@@ -6,6 +6,7 @@ import { component } from '../../model/component.ts';
 import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { FailureRule } from '../../model/failure.ts';
+import { LDAP_SECRET } from '../../model/ldap.ts';
 import { parseRing } from '../../lib/key-ring.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
@@ -24,6 +25,7 @@ import {
   CREDENTIAL_KEYS,
   CREDENTIAL_SECRET,
   FERNET_KEYS,
+  KEYSTONE_CONF,
   PORT,
   PROGRAM,
   UWSGI,
@@ -32,6 +34,7 @@ import {
   keystoneUwsgi,
   readableFor,
 } from './config.ts';
+import { ldapDomain, ldapFiles, ldapHealth, ldapLeftovers, withLdapHandler } from './ldap/resources.ts';
 import { PROBE_SECRET, catalogue, setUp } from './objects.ts';
 
 const UNIT = 'unit:keystone';
@@ -68,7 +71,8 @@ export default component({
   databases: [{ name: 'keystone', user: 'keystone', secret: DATABASE_SECRET, pools: UWSGI.processes }],
   endpoints: [endpoint],
   ports: [{ port: PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
-  secrets: [
+  secrets: ({ ldap }) => [
+    ...(ldap === undefined ? [] : [{ name: LDAP_SECRET, kind: 'password' as const }]),
     { name: DATABASE_SECRET, kind: 'password' },
     { name: ADMIN_SECRET, kind: 'password' },
     { name: PROBE_SECRET, kind: 'password' },
@@ -81,7 +85,7 @@ export default component({
   ],
   steps: [
     { on: 'each', resources: hostResources },
-    { on: 'one', resources: setUp },
+    { on: 'one', resources: (ctx) => [...setUp(ctx), ...ldapDomain(ctx)] },
     {
       on: 'members',
       group: (ctx) => apiGroup(ctx, { id: 'keystone', unit: 'keystone', endpoint, healthPath: HEALTH_PATH }),
@@ -98,6 +102,7 @@ export default component({
       name: 'Keystone answers through the internal VIP',
       answers: ctx.endpointUrl('identity', 'internal'),
     },
+    ...ldapHealth(ctx),
   ],
   backup: keystoneBackup,
   failure,
@@ -105,8 +110,9 @@ export default component({
 
 function hostResources(ctx: HostContext): readonly Resource[] {
   return [
+    ...ldapFiles(ctx, UNIT),
     configFile(ctx, {
-      path: '/etc/keystone/keystone.conf',
+      path: KEYSTONE_CONF,
       format: 'ini',
       tree: keystoneConf(ctx),
       mode: '0640',
@@ -120,7 +126,8 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       tree: keystoneUwsgi(ctx),
       notifies: [UNIT],
     }),
-    wsgiProgram(PROGRAM, UNIT),
+    wsgiProgram(withLdapHandler(PROGRAM, ctx), UNIT),
+    ...ldapLeftovers(ctx),
     keyRepository({ path: FERNET_KEYS, owner: 'keystone', keys: parseRing(ctx.secret(FERNET_SECRET)).keys }),
     ...credentialKeys(ctx),
     configFile(ctx, {

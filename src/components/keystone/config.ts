@@ -9,11 +9,13 @@ import { timer } from '../shared/timers.ts';
 import type { TimerContext } from '../shared/timers.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
 import type { WsgiProgram } from '../oslo/wsgi-program.ts';
+import { domainConfigDir } from './ldap/layout.ts';
 
 export const PORT = 5000;
 /** bcrypt releases the interpreter lock, so threads of one process use several cores. */
 export const UWSGI = { file: 'keystone-uwsgi.ini', processes: 4, threads: 8 } as const;
 export const UWSGI_INI = `/etc/keystone/${UWSGI.file}`;
+export const KEYSTONE_CONF = '/etc/keystone/keystone.conf';
 export const FERNET_KEYS = '/etc/keystone/fernet-keys';
 export const CREDENTIAL_KEYS = '/etc/keystone/credential-keys';
 /** Its keys are the secrets CREDENTIAL_SECRET/0 and /1. */
@@ -36,6 +38,8 @@ export function readableFor(ctx: TimerContext): number {
 }
 
 export function keystoneConf(ctx: HostContext): ConfigTree {
+  const { ldap } = ctx.cluster;
+  const domains = ldap && { domain_specific_drivers_enabled: true, domain_config_dir: domainConfigDir(ldap) };
   return {
     DEFAULT: { log_dir: '/var/log/keystone', max_token_size: 255 },
     database: databaseSection(ctx, 'keystone'),
@@ -45,7 +49,7 @@ export function keystoneConf(ctx: HostContext): ConfigTree {
     // too. Source: memcache.py, _Host._get_socket; seen after a power cut: Keystone refused valid tokens for minutes.
     cache: { ...cacheSection(ctx), ...(hasMirror(ctx.cluster) ? PAIR_CACHE : {}) },
     // As much as bcrypt reads. With more Keystone warns at every log-in.
-    identity: { max_password_length: 72 },
+    identity: { max_password_length: 72, ...domains },
     token: { provider: 'fernet', expiration: TOKEN.expiration },
     // Rotated by hastack on all hosts together, never by keystone-manage on one: it says how many keys are needed.
     fernet_tokens: { key_repository: FERNET_KEYS, max_active_keys: 3 },

@@ -1,6 +1,7 @@
 // The grace period: a project, user or instance that leaves the spec is disabled first and deleted `graceDays` later.
-// Surplus students of a running course are disabled too, and kept until the course ends. Pure.
-import type { FoundObject, ObjectChange, Retained, WantedObject } from '../../model/cloud-objects.ts';
+// Surplus students of a running course are disabled too, and kept until the course ends. So are those who left its
+// directory group: nothing that a directory says or omits deletes a project. Pure.
+import type { FoundObject, ObjectChange, GroupCourse, Retained, WantedObject } from '../../model/cloud-objects.ts';
 import { inRunningCourse } from './numbering.ts';
 
 const DAY_MS = 86_400_000;
@@ -12,6 +13,7 @@ export interface CloudPlan {
 
 interface Grace {
   readonly wanted: readonly WantedObject[];
+  readonly groupCourses: readonly GroupCourse[];
   readonly graceDays: number;
   readonly now: number;
 }
@@ -23,7 +25,8 @@ export function withGrace(planned: readonly ObjectChange[], grace: Grace): Cloud
     if (change.action !== 'delete' || !canBeDisabled(change.found)) return [change];
     const { found } = change;
     const since = retiredSince(found);
-    const until = found.kind !== 'instance' && isStudent(found.key) ? 'its course ends' : endOfGrace(since, grace);
+    const left = found.kind === 'project' && grace.groupCourses.some(({ prefix }) => found.key.startsWith(prefix));
+    const until = left || (found.kind !== 'instance' && isStudent(found.key)) ? 'its course ends' : endOfGrace(since, grace);
     if (until === undefined) return [change];
     if (since === undefined) return [{ ...change, action: 'disable', until }];
     retained.push({ found, until });

@@ -216,12 +216,13 @@ const ROUTER_PORTS = [
   'network:ha_router_replicated_interface',
 ];
 
-export async function readLists(list: List): Promise<RawLists> {
+/** `directory`: a domain whose users and groups are left out. */
+export async function readLists(list: List, directory?: string): Promise<RawLists> {
   const ports = `/ports?fields=id&fields=device_id&fields=network_id&fields=fixed_ips${ROUTER_PORTS.map((owner) => `&device_owner=${owner}`).join('')}`;
   const domains = list<Named>('identity', '/domains', 'domains');
   // A domain that is kept in LDAP is only listed by itself.
   const people = async <T>(what: string): Promise<readonly T[]> =>
-    (await Promise.all((await domains).map(({ id }) => list<T>('identity', `/${what}?domain_id=${id}`, what)))).flat();
+    (await Promise.all((await domains).filter(({ name }) => name !== directory).map(({ id }) => list<T>('identity', `/${what}?domain_id=${id}`, what)))).flat();
   const all = {
     domains,
     projects: list<RawProject>('identity', '/projects', 'projects'),

@@ -1,6 +1,9 @@
 // A cloud as it is: every list once, and quotas, keys and members only of those that the spec speaks of.
+import { namesIn } from '../../model/cloud-objects.ts';
 import type { CloudObject, FoundObject, WantedObject } from '../../model/cloud-objects.ts';
 import type { Session } from '../../openstack/session.ts';
+import { withDirectory } from './directory.ts';
+import type { DirectoryOutcome } from './directory.ts';
 import { foundObjects, namesOf } from './found.ts';
 import { Ids } from './ids.ts';
 import type { Mark } from './mark.ts';
@@ -15,6 +18,7 @@ export interface CloudFound {
   readonly ids: Ids;
   /** With numbered students under the names that they already have. */
   readonly wanted: readonly WantedObject[];
+  readonly directory: DirectoryOutcome;
 }
 
 type Spoken = Pick<CloudObject, 'kind' | 'key'>;
@@ -22,33 +26,38 @@ type Spoken = Pick<CloudObject, 'kind' | 'key'>;
 export interface ReadCloud {
   readonly session: Session;
   readonly mark: Mark;
+  /** The read-only domain of an LDAP directory. */
+  readonly ldapDomain?: string | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
 /** `given`: the rights of the last run. */
 export async function readCloud(
   read: ReadCloud,
-  inSpec: readonly WantedObject[],
+  written: readonly WantedObject[],
   given: readonly Spoken[],
 ): Promise<CloudFound> {
   const { session, mark, signal } = read;
   const naming = { mark, adminProject: session.projectId };
-  const listed = await readLists(listIn(read));
+  const [list, domain] = [listIn(read), read.ldapDomain];
+  const own = await readLists(list, domain);
+  const resolved = await withDirectory({ ...naming, domain, list, lists: own, wanted: written, given, signal });
+  const { lists: listed, wanted: inSpec, directory } = resolved;
   const named = withSpecNames(listed, { ...naming, wanted: inSpec });
   const projects = named.projects.filter((project) => notesInTags(mark, project) !== undefined);
   const users = named.users.filter((user) => notesInDescription(mark, user) !== undefined);
   const keys = namesOf({ ...named, projects, users });
   const wanted = withExistingNumbers(inSpec, { projects: [...keys.project.values()], users: [...keys.user.values()] });
   const lists = wanted === inSpec ? named : withSpecNames(listed, { ...naming, wanted });
-  const details = detailsOf(lists, [...wanted, ...given], session.projectId);
+  const details = detailsOf(lists, [...wanted, ...given], { adminProject: session.projectId, domain });
   const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: details });
   const found = foundObjects({ raw, ...naming });
-  return { found, wanted, ids: new Ids(found, new Map(raw.roles.map(({ id, name }) => [name, id]))) };
+  return { found, wanted, directory, ids: new Ids(found, new Map(raw.roles.map(({ id, name }) => [name, id]))) };
 }
 
-/** For an export: every object, under its name in the cloud. */
-export async function readWholeCloud({ session, mark, signal }: ReadCloud): Promise<readonly FoundObject[]> {
-  const lists = await readLists(listIn({ session, signal }));
+/** For an export: every object but the directory's, under its name in the cloud. */
+export async function readWholeCloud({ session, mark, ldapDomain, signal }: ReadCloud): Promise<readonly FoundObject[]> {
+  const lists = await readLists(listIn({ session, signal }), ldapDomain);
   const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: allDetails(lists) });
   return foundObjects({ raw, mark, adminProject: session.projectId });
 }
@@ -58,7 +67,7 @@ function allDetails({ projects, users, groups }: RawLists): Details {
   return { instances: [], quotas: ids(projects), keyPairs: ids(users), members: ids(groups) };
 }
 
-function detailsOf(lists: RawLists, wanted: readonly Spoken[], adminProject: string): Details {
+function detailsOf(lists: RawLists, wanted: readonly Spoken[], { adminProject, domain }: { readonly adminProject: string; readonly domain: string | undefined }): Details {
   const names = namesOf(lists);
   const owners = (kind: Spoken['kind'], of: ReadonlyMap<string, string>): readonly string[] => {
     const keys = new Set(wanted.filter((each) => each.kind === kind).map(({ key }) => ownerOf(key)));
@@ -72,7 +81,9 @@ function detailsOf(lists: RawLists, wanted: readonly Spoken[], adminProject: str
     instances: owners('instance', names.project),
     quotas: owners('quota', names.project),
     keyPairs: owners('key pair', names.user),
-    members: [...new Set([...owners('membership', names.group), ...adminGroups])],
+    members: [...new Set([...owners('membership', names.group), ...adminGroups])].filter(
+      (id) => namesIn(names.group.get(id) ?? '')[0] !== domain,
+    ),
   };
 }
 

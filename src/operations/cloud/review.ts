@@ -2,7 +2,7 @@
 // and for each removal what it contains and what blocks it. Only reads from the cloud.
 import { limiter } from '../../lib/limit.ts';
 import { isRemoval, objectName, partiesOf } from '../../model/cloud-objects.ts';
-import type { CloudObject, FoundObject, WantedObject } from '../../model/cloud-objects.ts';
+import type { CloudObject, FoundObject, GroupCourse, WantedObject } from '../../model/cloud-objects.ts';
 import { withMembersKept, withObstacles, withPossibleRenames } from './blocked.ts';
 import { withGrace } from './grace.ts';
 import type { CloudPlan } from './grace.ts';
@@ -18,16 +18,17 @@ interface Review extends Pick<Making, 'session' | 'mark' | 'clock' | 'signal'> {
   readonly wanted: readonly WantedObject[];
   readonly found: readonly FoundObject[];
   readonly given: readonly Pick<CloudObject, 'kind' | 'key'>[];
+  readonly groupCourses: readonly GroupCourse[];
   readonly graceDays: number;
 }
 
 export async function reviewedPlan(review: Review): Promise<CloudPlan> {
-  const { wanted, given, graceDays, clock } = review;
+  const { wanted, given, groupCourses, graceDays, clock } = review;
   const found = withOwnRoleKept(withoutForeignMarks(review), review);
   const marked = new Set(found.filter(({ made }) => made).map(objectName));
   const adopted = wanted.filter((object) => !marked.has(objectName(object)));
   const planned = withPossibleRenames(planObjects(wanted, found), given, adopted);
-  const { changes, retained } = withGrace(planned, { wanted, graceDays, now: clock.now() });
+  const { changes, retained } = withGrace(planned, { wanted, groupCourses, graceDays, now: clock.now() });
   const limit = limiter(AT_ONCE);
   const obstacles = new Map<string, readonly Obstacle[]>();
   const described = changes.map(async (change) => {

@@ -1,6 +1,6 @@
 // What `hastack check` says about `cloud:` and the files that it names: each by itself, and what they say of one thing.
 import { isDeepStrictEqual } from 'node:util';
-import type { Network } from '../../model/cluster.ts';
+import type { Cluster } from '../../model/cluster.ts';
 import { mergedObjects, objectName } from '../../model/cloud-objects.ts';
 import type { WantedObject } from '../../model/cloud-objects.ts';
 import { formatPosition } from '../../model/error.ts';
@@ -12,6 +12,7 @@ import { cloudFileSchema } from '../schema/cloud.ts';
 import type { CloudSpec } from '../schema/cloud.ts';
 import { readYamlText, yamlFinding } from '../yaml-text.ts';
 import { endedCourses, rostersWithoutGrace, studentMistakes } from './course-mistakes.ts';
+import { directoryMistakes } from './directory-mistakes.ts';
 import { mistakesIn } from './mistakes.ts';
 import { everyObject } from './objects.ts';
 import type { CloudFile } from './objects.ts';
@@ -48,12 +49,13 @@ export function parseCloudFile(text: string, path: string): ParsedCloudFile {
   return { file: { name, spec, text, locate: (at) => locate.value(at) }, findings };
 }
 
-/** `networks`: of the cluster; undefined for a cloud that hastack did not deploy. Without `today`, no course has ended. */
+/** `cluster`: undefined for a cloud that hastack did not deploy. Without `today`, no course has ended. */
 export function checkCloud(
   files: readonly CloudFile[],
-  networks: readonly Network[] | undefined,
+  cluster: Pick<Cluster, 'networks' | 'ldap'> | undefined,
   today = ALWAYS,
 ): readonly Finding[] {
+  const { networks, ldap } = cluster ?? {};
   const all = files.map(({ spec }): CloudSpec => spec);
   const physical = networks?.filter(({ zone }) => zone === 'edge').map(({ name }) => name);
   const hits = files.flatMap((file) =>
@@ -71,6 +73,7 @@ export function checkCloud(
     ...[...hits, ...studentMistakes(files)].map(({ file, path, message, remediation, impact, severity = 'critical' }) =>
       finding({ at: file.locate(path), message, remediation, severity, ...(impact === undefined ? {} : { impact }) }),
     ),
+    ...directoryMistakes(objects, ldap?.domain).map((each) => finding({ ...each, severity: 'critical' })),
     ...exhaustedPools(mergedObjects(current)).map(finding),
   ];
   const several = [...grouped(objects, ({ kind, key }) => `${kind} ${key}`).values()];

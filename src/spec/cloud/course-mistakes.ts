@@ -1,6 +1,6 @@
 // Mistakes in courses: names that cannot be one student's account, an end date in the past, a roster without a grace
 // period. What earlier releases deployed from an inline list is a warning there, and critical in a roster. Pure.
-import { foldedName } from '../../model/cloud-objects.ts';
+import { LONGEST_PROJECT_NAME, foldedName } from '../../model/cloud-objects.ts';
 import { formatPosition } from '../../model/error.ts';
 import { entriesOf } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';
@@ -11,9 +11,6 @@ import { PROBE_USER } from '../services/keystone.ts';
 import { isDate } from './courses.ts';
 import { DEFAULT_DOMAIN } from './objects.ts';
 import type { CloudFile } from './objects.ts';
-
-/** From Keystone's schema for projects. */
-const LONGEST_PROJECT_NAME = 64;
 
 export const SYSTEM_USERS = new Set(['admin', PROBE_USER, ...OPENSTACK_SERVICES.map(({ name }) => name)]);
 

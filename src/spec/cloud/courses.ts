@@ -1,4 +1,5 @@
 // A course, written out: a user and a project for each student, until its last day. Pure.
+import { ANY_STUDENT } from '../../model/cloud-objects.ts';
 import type { CloudSpec } from '../schema/cloud.ts';
 import type { Roster } from '../schema/students.ts';
 
@@ -12,6 +13,8 @@ export interface Student {
   readonly user: string;
   readonly project: string;
   readonly numbered: boolean;
+  /** It stands for every member of this directory group. */
+  readonly group?: string;
   readonly content: ProjectSpec;
 }
 
@@ -29,7 +32,7 @@ export function isDate(text: string): boolean {
 }
 
 export function isRoster(students: Course['students']): students is Roster {
-  return typeof students === 'object' && !Array.isArray(students);
+  return typeof students === 'object' && 'file' in students;
 }
 
 export function hasUnreadRoster({ courses = {} }: CloudSpec): boolean {
@@ -49,8 +52,10 @@ export function studentsOf(spec: CloudSpec, today: string): readonly Student[] {
     );
 }
 
-function namesOf(course: string, { students }: Course): readonly { readonly user: string; readonly project: string }[] {
+function namesOf(course: string, { students }: Course): readonly Pick<Student, 'user' | 'project' | 'group'>[] {
   if (isRoster(students)) return [];
+  if (typeof students === 'object' && 'group' in students)
+    return [{ user: ANY_STUDENT, project: `${course}-${ANY_STUDENT}`, group: students.group }];
   if (typeof students !== 'number') return students.map((user) => ({ user, project: `${course}-${user}` }));
   const digits = String(students).length;
   return Array.from({ length: students }, (_, index) => {

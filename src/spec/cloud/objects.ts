@@ -91,8 +91,9 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
       domain,
       content,
     })),
-    ...students.map(({ path, domain = DEFAULT_DOMAIN, project, content, numbered }) => ({
+    ...students.map(({ path, domain = DEFAULT_DOMAIN, project, content, numbered, group }) => ({
       numbered,
+      group,
       path,
       key: keyOf(domain, project),
       domain,
@@ -104,7 +105,7 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
     ...projects.flatMap((project) => projectObjects(spec, project, around)),
     ...projects.flatMap((project) => instanceObjects(project, around)),
     ...peopleOf(spec, domains),
-    ...students.map(({ path, user, domain }) => ({
+    ...students.filter(({ group }) => group === undefined).map(({ path, user, domain }) => ({
       ...wish('user')(keyOf(domains(user), user), path),
       once: { domainSaid: domain !== undefined },
     })),
@@ -125,7 +126,7 @@ type DomainOf = (person: string, otherwise?: string) => string;
 function domainsOf(files: readonly CloudFile[], today: string): DomainOf {
   const named = new Map(
     files.flatMap(({ spec }) => [
-      ...studentsOf(spec, today).map(({ user, domain }) => [user, domain] as const),
+      ...studentsOf(spec, today).filter(({ group }) => group === undefined).map(({ user, domain }) => [user, domain] as const),
       ...Object.entries({ ...spec.groups, ...spec.users }).map(([name, { domain }]) => [name, domain] as const),
     ]),
   );
@@ -139,6 +140,8 @@ interface Project {
   readonly domain: string;
   /** Of a student who has a number instead of a name. */
   readonly numbered?: boolean;
+  /** Of the placeholder for the members of this directory group. */
+  readonly group?: string | undefined;
   readonly content: Omit<ProjectSpec, 'domain'>;
 }
 
@@ -156,6 +159,7 @@ function projectObjects(spec: CloudSpec, project: Project, { domains, edges }: A
     {
       ...wish('project')(key, path, content.description === undefined ? {} : { description: content.description }),
       ...(project.numbered === true ? { once: { numbered: true } } : {}),
+      ...(project.group === undefined ? {} : { once: { studentGroup: project.group } }),
     },
     ...role('user', content.users),
     ...role('group', content.groups),

@@ -22,7 +22,7 @@ export default specRule({
         path: paths.option,
         severity: perDomain ? 'warning' : 'critical',
         message: 'Keystone would look for admin and the service accounts in LDAP, but they are in SQL.',
-        remediation: 'Remove driver: ldap. hastack does not support LDAP; declare users under cloud.',
+        remediation: 'Remove driver: ldap. Give the directory its own domain with services.keystone.ldap.',
       }));
   },
 });

@@ -24,6 +24,7 @@ import instanceHaLocalDisks from './instance-ha-local-disks.ts';
 import invalidName from './invalid-name.ts';
 import invalidRecipient from './invalid-recipient.ts';
 import ipv6Inside from './ipv6-inside.ts';
+import ldap from './ldap.ts';
 import mirrorHosts from './mirror-hosts.ts';
 import missingAddress from './missing-address.ts';
 import missingInterface from './missing-interface.ts';
@@ -85,6 +86,7 @@ export const SPEC_RULES = [
   invalidName,
   invalidRecipient,
   ipv6Inside,
+  ldap,
   mirrorHosts,
   missingAddress,
   missingInterface,
@@ -147,6 +149,7 @@ export type SpecRuleFile =
   | 'invalid-name'
   | 'invalid-recipient'
   | 'ipv6-inside'
+  | 'ldap'
   | 'mirror-hosts'
   | 'missing-address'
   | 'missing-interface'

@@ -26,7 +26,7 @@ export default specRule({
 });
 
 function suggest(name: string, known: readonly string[]): string {
-  if (/^keystone\..+\.conf$/.test(name)) return 'Remove it: per-domain Keystone files and LDAP are not supported.';
+  if (/^keystone\..+\.conf$/.test(name)) return 'Remove it, and configure LDAP under services.keystone.ldap.';
   const instead = knownInstead(name, known, 'file');
   return instead.startsWith('Did')
     ? instead

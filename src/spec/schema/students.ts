@@ -1,4 +1,4 @@
-// `students` of a course: a number, a list of names, or a roster, which is a CSV file with the names.
+// `students` of a course: a number, a list of names, a roster (a CSV file with the names), or a directory group.
 import { z } from 'zod';
 import { MOST_STUDENTS } from '../../model/cloud-objects.ts';
 import { objectName, personName } from './cloud-names.ts';
@@ -32,6 +32,12 @@ const roster = z
 
 export type Roster = z.output<typeof roster>;
 
+const group = z.strictObject({
+  group: objectName
+    .describe('A group in the directory of `services.keystone.ldap`. Its members are the students.')
+    .meta({ title: 'the name of a group', examples: ['algorithms-2027'] }),
+});
+
 const count = z
   .int()
   .min(1)
@@ -42,9 +48,9 @@ const count = z
   .meta({ maximum: MOST_STUDENTS });
 
 export const students = z
-  .union([count, z.array(personName).min(1), roster])
-  .describe('How many, their names, or a CSV file with their names: each gets a user and a project.')
-  .meta({ title: 'a number, a list of names or { file, column }', examples: [40] })
+  .union([count, z.array(personName).min(1), roster, group])
+  .describe('How many, their names, a CSV file with their names, or a directory group. Each gets a project.')
+  .meta({ title: 'a number, a list of names, { file, column } or { group }', examples: [40] })
   .register(MEANT, { meant: rosterFix });
 
 /** The fix for a file name in place of a student's name; undefined for any other text. */

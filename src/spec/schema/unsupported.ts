@@ -5,8 +5,13 @@ import type { SpecPath } from '../positions.ts';
 /** Patterns match the whole path of the unknown key. */
 const UNSUPPORTED: readonly (readonly [path: RegExp, advice: string])[] = [
   [
-    /(?:^|\.)(?:ldap|active[-_]?directory|oidc|openid|saml|sso|federation)$/i,
-    'LDAP, Active Directory and single sign-on are not supported. Remove the key, and declare users under cloud.',
+    /(?:^|\.)(?:ldap|active[-_]?directory)$/i,
+    'LDAP and Active Directory are configured under services.keystone.ldap; see docs/guide/ldap.md.',
+  ],
+  [/^services\.keystone\.ldap\.groups\.nest\w*$/, 'Nested groups are not supported. Remove the key.'],
+  [
+    /(?:^|\.)(?:oidc|openid|saml|sso|federation)$/i,
+    'Single sign-on is not supported. Remove the key, and use services.keystone.ldap or declare users under cloud.',
   ],
   [
     /(?:^|\.)(?:acme|lets[-_]?encrypt|certbot)$/i,

@@ -1,4 +1,5 @@
 // Who may do what, and where everything is.
+import { ldap } from '../schema/ldap.ts';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
 import { FEW_PROCESSORS, mode } from './shared.ts';
@@ -11,7 +12,7 @@ export default service({
   openstack: { packages: 'keystone', directory: 'keystone', localDatabase: true },
   files: ['keystone.conf', 'keystone-uwsgi.ini', 'keystone.service'],
   atVip: true,
-  options: { mode, region: value.reference.optional().describe('Region name in the catalogue.') },
+  options: { mode, region: value.reference.optional().describe('Region name in the catalogue.'), ldap: ldap.optional() },
   profiles: [
     {
       for: 'twin',
