@@ -12,7 +12,10 @@ type Files = Pick<World, 'files'>;
 export const LDAP_CA_KEY = 'services.keystone.ldap.ca';
 export const LDAP_PASSWORD_KEY = 'services.keystone.ldap.bind.password';
 
-export async function withLdapFiles(cluster: Cluster, world: Files): Promise<Pick<RunInput, 'cluster' | 'ldapPassword'>> {
+export async function withLdapFiles(
+  cluster: Cluster,
+  world: Files,
+): Promise<Pick<RunInput, 'cluster' | 'ldapPassword'>> {
   const { ldap } = cluster;
   if (ldap === undefined) return { cluster };
   const ca = ldap.ca === undefined ? {} : { ca: { ...ldap.ca, text: await readLdapCa(ldap.ca.file, world) } };

@@ -51,7 +51,10 @@ export async function fillCloud(call: Call<OsCloudFlag>, file: string, { emit, m
   return 0;
 }
 
-export async function cloudText({ changes, retained = [], warnings = [], unread }: PlannedCloud, color: boolean): Promise<string> {
+export async function cloudText(
+  { changes, retained = [], warnings = [], unread }: PlannedCloud,
+  color: boolean,
+): Promise<string> {
   if (unread !== undefined) return `What the cloud holds: ${unread}\n`;
   const [{ renderObjects, renderRetained }, { styleFor }] = await Promise.all([
     import('../render/objects.ts'),

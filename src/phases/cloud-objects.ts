@@ -85,7 +85,14 @@ export function cloudAccessOf({ input, context }: Pick<Run, 'input' | 'context'>
   if (!context.deployed.some(({ component }) => component.id === 'keystone')) return undefined;
   const { cluster, clock, signal } = input;
   const login = administrator(clusterContext(context));
-  return { login, trust: trustOf({ input, context }), owner: cluster.name, ldapDomain: cluster.ldap?.domain, clock, signal };
+  return {
+    login,
+    trust: trustOf({ input, context }),
+    owner: cluster.name,
+    ldapDomain: cluster.ldap?.domain,
+    clock,
+    signal,
+  };
 }
 
 interface Open extends CloudFound, CloudPlan {
@@ -97,7 +104,9 @@ interface Open extends CloudFound, CloudPlan {
 
 export async function planCloud(work: CloudWork): Promise<CloudPlan & Pick<PlannedCloud, 'warnings'>> {
   return withCloud(work, async ({ changes, retained, directory }) => {
-    const mistakes = directory.mistakes.map(({ at, message }) => `${at === undefined ? '' : `${formatPosition(at)}: `}${message}`);
+    const mistakes = directory.mistakes.map(
+      ({ at, message }) => `${at === undefined ? '' : `${formatPosition(at)}: `}${message}`,
+    );
     const warnings = [...directory.warnings, ...mistakes];
     return { changes, retained, ...(warnings.length === 0 ? {} : { warnings }) };
   });
@@ -175,7 +184,11 @@ async function revokeLeftoverRoles(work: CloudWork): Promise<void> {
 /** A right stays on record until it is revoked, also while its project or user is in a grace period, or it is held. */
 function recordRights({ stateRoot }: CloudWork, { wanted, found, held }: Open, done: readonly ObjectChange[]): void {
   const revoked = new Set(done.filter(isRemoval).map((removal) => removal.found));
-  const rights = [...rightsIn(wanted), ...held, ...found.filter((each) => each.made && isRight(each) && !revoked.has(each))];
+  const rights = [
+    ...rightsIn(wanted),
+    ...held,
+    ...found.filter((each) => each.made && isRight(each) && !revoked.has(each)),
+  ];
   keepRights(stateRoot, [...new Map(rights.map((right) => [`${right.kind} ${right.key}`, right])).values()]);
 }
 
@@ -188,7 +201,9 @@ async function withCloud<T>(work: CloudWork, act: (open: Open) => Promise<T>): P
     refuseNamesakes(wanted, read.found);
     refuseRespellings(wanted, read.found);
     const { found, held } = withHeld(withGiven(read.found, { given, wanted: rightsIn(wanted) }), given, directory);
-    const plan = await answered(work, async () => reviewedPlan({ ...reader, wanted, found, given, groupCourses: directory.courses, graceDays, clock }));
+    const plan = await answered(work, async () =>
+      reviewedPlan({ ...reader, wanted, found, given, groupCourses: directory.courses, graceDays, clock }),
+    );
     return act({ client, session, ids, wanted, found, directory, held, ...plan });
   });
 }

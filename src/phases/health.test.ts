@@ -43,6 +43,13 @@ describe('health checks of a host', () => {
     expect(output).not.toContain('hunter2');
   });
 
+  it('may be advisory: then a failure or a time-out is a warning, which nobody waits for', () => {
+    const outside = { component: 'x', check: { name: 'outside', script: '', advisory: true as const } };
+    const results = parseChecks('ctl1', [outside, outside, outside], '0 0 fine\n1 1 down\n2 124');
+    expect(results.map(({ warning }) => warning)).toEqual([undefined, true, true]);
+    expect(results.filter(isWaitedFor)).toEqual([]);
+  });
+
   it('may say that they will be green without help, which nobody waits for', () => {
     const results = parseChecks('ctl1', [check('copies', ''), check('service', '')], '0 75 9 % missing\n1 1 down');
     expect(parseChecks('ctl1', [check('late', '')], '0 124 valid')).toMatchObject([

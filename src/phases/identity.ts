@@ -125,7 +125,15 @@ export function keptIdentity(wish: IdentityWish, keeper?: SecretReader): Identit
 }
 
 export function identityWish(
-  { cluster, clock, publicCertificate, cephKeys, mailPassword, ldapPassword, access }: Omit<IdentityWish, 'deployed' | 'renew'>,
+  {
+    cluster,
+    clock,
+    publicCertificate,
+    cephKeys,
+    mailPassword,
+    ldapPassword,
+    access,
+  }: Omit<IdentityWish, 'deployed' | 'renew'>,
   deployed: readonly Deployed[],
   renew: Renewals,
 ): IdentityWish {

@@ -93,6 +93,7 @@ const JUDGEMENTS: ReadonlySet<string> = new Set<`spec.${SpecRuleFile}`>([
   'spec.identity-driver',
   'spec.instance-ha-hosts',
   'spec.ipv6-inside',
+  'spec.ldap',
   'spec.mirror-hosts',
   'spec.promise-not-kept',
   'spec.quorum-membership',

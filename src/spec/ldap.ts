@@ -27,7 +27,8 @@ const MEMBERS = new Map([
 
 /** `beside` turns a path of the spec into one of this machine. */
 export function resolveLdap({ services }: ClusterSpec, beside: (path: string) => string): Ldap | undefined {
-  const asked = typeof services?.keystone === 'object' ? (services.keystone['ldap'] as LdapSpec | undefined) : undefined;
+  const asked =
+    typeof services?.keystone === 'object' ? (services.keystone['ldap'] as LdapSpec | undefined) : undefined;
   if (asked === undefined) return undefined;
   const { domain, kind = 'openldap', servers, ca, bind, timeout = TIMEOUT } = asked;
   const users = { ...DEFAULTS[kind].users, ...withoutUndefined(asked.users) };

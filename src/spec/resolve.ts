@@ -66,7 +66,10 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
       'alertReceivers',
       resolveAlertReceivers(spec, (path) => relativeTo(directory, path)),
     ),
-    ...given('ldap', resolveLdap(spec, (path) => relativeTo(directory, path))),
+    ...given(
+      'ldap',
+      resolveLdap(spec, (path) => relativeTo(directory, path)),
+    ),
     overrides: { ...files, all: withProfile(tuning, files.all, defaults) },
     ...resolveAccess(spec, directory, defaults),
     twinProfile: [],

@@ -47,7 +47,8 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
       .toSorted((a, b) => a.name.localeCompare(b.name));
   }
 
-  const assignments = async (): Promise<string> => twins.on('mariadb -N keystone -e "SELECT * FROM assignment ORDER BY 2, 3, 4"');
+  const assignments = async (): Promise<string> =>
+    twins.on('mariadb -N keystone -e "SELECT * FROM assignment ORDER BY 2, 3, 4"');
   const annaLogsIn = async (): Promise<boolean> => (await twins.logIn('anna')).status === 201;
 
   beforeAll(async () => {
@@ -74,16 +75,22 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
     expect(await twins.logIn('anna', { project: 'physics' })).toMatchObject({ roles: ['manager', 'member', 'reader'] });
     expect(await twins.logIn('anna', { project: 'algo-ben' })).toMatchObject({ roles: ['reader'] });
     expect((await studentProjects()).map(({ name }) => name)).toEqual(PROJECTS);
-    for (const name of CLASS) expect(await twins.logIn(name, { project: `algo-${name}` })).toMatchObject({ roles: ['member', 'reader'] });
-    for (const project of ['physics', 'algo-cleo']) expect(await twins.logIn('ben', { project })).toMatchObject({ status: 401 });
+    for (const name of CLASS)
+      expect(await twins.logIn(name, { project: `algo-${name}` })).toMatchObject({ roles: ['member', 'reader'] });
+    for (const project of ['physics', 'algo-cleo'])
+      expect(await twins.logIn('ben', { project })).toMatchObject({ status: 401 });
   });
 
   it('refuses wrong and empty passwords, filtered users, and names that would match as a filter', async () => {
-    for (const password of ['wrong', '']) expect(await twins.logIn('anna', { password })).toMatchObject({ status: 401 });
+    for (const password of ['wrong', ''])
+      expect(await twins.logIn('anna', { password })).toMatchObject({ status: 401 });
     expect(await twins.logIn('gone')).toMatchObject({ status: 401 });
     for (const name of ['*', 'ann*', 'anna)(uid=*', String.raw`\61nna`])
       expect(await twins.logIn(name, { password: passwordOf('anna') })).toMatchObject({ status: 401 });
-    const cloud = { ...CLOUD, courses: { ...CLOUD.courses, star: { students: { group: 'algo*' }, until: '2099-07-31' } } };
+    const cloud = {
+      ...CLOUD,
+      courses: { ...CLOUD.courses, star: { students: { group: 'algo*' }, until: '2099-07-31' } },
+    };
     expect(await fails('apply --cloud --yes', { ldap: LDAP, cloud })).toMatch(/cluster\.yaml:\d+.*has no group algo\*/);
   });
 
@@ -94,16 +101,27 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
     const dashboard = await logInToDashboard({ ...anna, client, url, deadlineMs: 2 * MINUTES });
     expect(await dashboard.statusOf('/project/api_access/')).toBe(200);
     const auth = { auth_url: login.url, username: 'anna', password: anna.password, user_domain_name: 'campus' };
-    const entry = { auth: { ...auth, project_name: 'physics', project_domain_name: 'Default' }, cacert: join(lab.stateDir, 'credentials/ca.crt') };
+    const entry = {
+      auth: { ...auth, project_name: 'physics', project_domain_name: 'Default' },
+      cacert: join(lab.stateDir, 'credentials/ca.crt'),
+    };
     await writeFile(join(directory, 'clouds.yaml'), JSON.stringify({ clouds: { [lab.cluster.name]: entry } }));
     const cli = stockClient(lab, join(directory, 'clouds.yaml'));
     expect(await cli.run('project list --my-projects').finally(() => cli.close())).toContain('physics');
   });
 
   it.each([
-    ['password', { bind: { ...LDAP.bind, password: 'wrong.password' } }, /refuses the password of cn=keystone.*bind\.password/],
+    [
+      'password',
+      { bind: { ...LDAP.bind, password: 'wrong.password' } },
+      /refuses the password of cn=keystone.*bind\.password/,
+    ],
     ['CA', { ca: 'other-ca.pem' }, /not trusted.*Set services\.keystone\.ldap\.ca.*TLS handshake/],
-    ['base', { users: { base: `ou=nobody,${SUFFIX}` } }, /cannot search ou=nobody.*Correct services\.keystone\.ldap\.users/],
+    [
+      'base',
+      { users: { base: `ou=nobody,${SUFFIX}` } },
+      /cannot search ou=nobody.*Correct services\.keystone\.ldap\.users/,
+    ],
   ])('refuses a wrong %s with a fix, and keeps the working settings', async (_what, wrong, error) => {
     const text = await fails('apply --yes', { ...FULL, ldap: { ...LDAP, ...wrong } });
     say(text);
@@ -125,31 +143,45 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
     const first = await Promise.all(Array.from({ length: 12 }, async (_, index) => twins.logIn(`user${index}`)));
     expect(first.map(({ status }) => status)).toEqual(first.map(() => 201));
     const next = await twins.logIn('anna', { project: 'physics' });
-    say(`slowest of 12 log-ins ${Math.max(...first.map(({ seconds }) => seconds)).toFixed(1)} s, the next ${next.seconds.toFixed(1)} s`);
+    say(
+      `slowest of 12 log-ins ${Math.max(...first.map(({ seconds }) => seconds)).toFixed(1)} s, the next ${next.seconds.toFixed(1)} s`,
+    );
     expect(next.status).toBe(201);
     expect(next.seconds).toBeLessThan(TIMEOUT / 2);
-    expect(await succeeds('status')).toMatch(new RegExp(`warning: .*1 of 2 LDAP servers work.*127.7.0.${server} is unreachable`));
+    expect(await succeeds('status')).toMatch(
+      new RegExp(`warning: .*1 of 2 LDAP servers work.*127.7.0.${server} is unreachable`),
+    );
   });
 
-  it.each(['freeze', 'dropPackets'] as const)("serves the cloud's own accounts after %s of all servers", async (fault) => {
-    const { slapd, login, lab } = twins;
-    await until('directory users log in', 60, annaLogsIn);
-    await Promise.all([slapd[fault](1), slapd[fault](2)]);
-    const curl = sh`curl -sk --noproxy '*' -Z --parallel-immediate --parallel-max 40 -o /dev/null -w '%{stderr}%{http_code}\n' --json ${authBody('anna')}`;
-    const [program, ...words] = inLab(lab.names, ['sh', '-c', `timeout ${4 * TIMEOUT} ${curl} '${login.url}/auth/tokens?[1-99999]' >/dev/null || :`]);
-    const retrying = run(program, words);
-    const own = [];
-    while (retrying.child.exitCode === null) own.push(await twins.logIn('admin', { password: login.password, domain: 'Default' }));
-    const answers = (await retrying).stderr.trim().split('\n');
-    const seconds = own.map((each) => each.seconds).toSorted((a, b) => a - b);
-    say(`${answers.length} retries; ${own.length} own log-ins, median ${seconds[own.length >> 1]?.toFixed(1)} s, slowest ${seconds.at(-1)?.toFixed(1)} s`);
-    expect(new Set(answers)).toEqual(new Set(['500']));
-    expect(answers.length).toBeGreaterThan(40);
-    expect(new Set(own.map(({ status }) => status))).toEqual(new Set([201]));
-    expect(seconds.at(-1)).toBeLessThan(TIMEOUT);
-    await slapd.restore();
-    await until('directory users log in again', 60, annaLogsIn);
-  });
+  it.each(['freeze', 'dropPackets'] as const)(
+    "serves the cloud's own accounts after %s of all servers",
+    async (fault) => {
+      const { slapd, login, lab } = twins;
+      await until('directory users log in', 60, annaLogsIn);
+      await Promise.all([slapd[fault](1), slapd[fault](2)]);
+      const curl = sh`curl -sk --noproxy '*' -Z --parallel-immediate --parallel-max 40 -o /dev/null -w '%{stderr}%{http_code}\n' --json ${authBody('anna')}`;
+      const [program, ...words] = inLab(lab.names, [
+        'sh',
+        '-c',
+        `timeout ${4 * TIMEOUT} ${curl} '${login.url}/auth/tokens?[1-99999]' >/dev/null || :`,
+      ]);
+      const retrying = run(program, words);
+      const own = [];
+      while (retrying.child.exitCode === null)
+        own.push(await twins.logIn('admin', { password: login.password, domain: 'Default' }));
+      const answers = (await retrying).stderr.trim().split('\n');
+      const seconds = own.map((each) => each.seconds).toSorted((a, b) => a - b);
+      say(
+        `${answers.length} retries; ${own.length} own log-ins, median ${seconds[own.length >> 1]?.toFixed(1)} s, slowest ${seconds.at(-1)?.toFixed(1)} s`,
+      );
+      expect(new Set(answers)).toEqual(new Set(['500']));
+      expect(answers.length).toBeGreaterThan(40);
+      expect(new Set(own.map(({ status }) => status))).toEqual(new Set([201]));
+      expect(seconds.at(-1)).toBeLessThan(TIMEOUT);
+      await slapd.restore();
+      await until('directory users log in again', 60, annaLogsIn);
+    },
+  );
 
   it('lets apply and maintenance work while all servers are silent, and removes nothing', async () => {
     const before = [await studentProjects(), await assignments()];
@@ -179,8 +211,12 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
     const plan = await succeeds('plan --cloud --json');
     expect(plan.match(/"action":"create","kind":"project"/g)).toHaveLength(30);
     expect(plan).not.toMatch(/"action":"(?:delete|disable)"/);
-    const { domains } = await twins.admin.request<{ domains: { id: string }[] }>('identity', { path: '/domains?name=campus' });
-    await expect(twins.admin.request('identity', { path: `/users?domain_id=${domains[0]?.id}` })).rejects.toThrow(/500.*size limit/);
+    const { domains } = await twins.admin.request<{ domains: { id: string }[] }>('identity', {
+      path: '/domains?name=campus',
+    });
+    await expect(twins.admin.request('identity', { path: `/users?domain_id=${domains[0]?.id}` })).rejects.toThrow(
+      /500.*size limit/,
+    );
   });
 
   it('disables the project of a student who leaves the group, and gives it back', async () => {
@@ -200,18 +236,24 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
     ['another domain', { ldap: { ...LDAP, domain: 'uni' } }, 7],
     ['no directory', {}, 7],
   ])('refuses %s while there are role assignments', async (_what, variant, count) => {
-    for (const command of ['plan', 'apply --yes']) expect(await fails(command, variant)).toContain(`would orphan ${count} role assignments`);
+    for (const command of ['plan', 'apply --yes'])
+      expect(await fails(command, variant)).toContain(`would orphan ${count} role assignments`);
     await succeeds('plan --detailed-exitcode');
   });
 
   it('is removed once its roles are revoked, and leaves the bind password nowhere', async () => {
-    const holders = async (): Promise<string> => twins.on('journalctl >/run/journal.txt; ps -eo args >/run/ps.txt; grep -rlsF b1nd-s3cret /etc /var/log /var/lib/hastack /run/*.txt || :');
+    const holders = async (): Promise<string> =>
+      twins.on(
+        'journalctl >/run/journal.txt; ps -eo args >/run/ps.txt; grep -rlsF b1nd-s3cret /etc /var/log /var/lib/hastack /run/*.txt || :',
+      );
     expect(await holders()).toBe('/etc/keystone/hastack-ldap/settings.json\n');
     await succeeds('apply --cloud --yes', { ldap: LDAP, cloud: {} });
     await succeeds('apply --yes', {});
     expect(await twins.logIn('anna')).toMatchObject({ status: 401 });
     expect(await holders()).toBe('');
     expect(twins.printed.join('')).not.toContain('b1nd-s3cret');
-    await expect(run('grep', ['-rlF', 'b1nd-s3cret', join(twins.lab.stateDir, 'runs')])).rejects.toMatchObject({ code: 1 });
+    await expect(run('grep', ['-rlF', 'b1nd-s3cret', join(twins.lab.stateDir, 'runs')])).rejects.toMatchObject({
+      code: 1,
+    });
   });
 });

@@ -69,7 +69,9 @@ async function lookUp(question: DirectoryQuestion, what: 'users' | 'groups'): Pr
     if (items.length > 1) throw new Error(`it has ${items.length} ${what} named ${name}`);
     return items.map((item) => ({ ...unmarked(item), name }));
   };
-  const found = (await Promise.all([...new Set(question[what])].map(async (name) => limit(async () => ask(name))))).flat();
+  const found = (
+    await Promise.all([...new Set(question[what])].map(async (name) => limit(async () => ask(name))))
+  ).flat();
   return [...new Map(found.toReversed().map((item) => [item.id, item])).values()];
 }
 

@@ -49,18 +49,25 @@ export async function withDirectory(
   const answer = await ask(input, domain);
   const named = withSpecNames(lists, input);
   const keys = namesOf(named).project;
-  const projects = new Map(named.projects.map((each) => [keys.get(each.id) ?? '', notesInTags(mark, each) !== undefined]));
+  const projects = new Map(
+    named.projects.map((each) => [keys.get(each.id) ?? '', notesInTags(mark, each) !== undefined]),
+  );
   const enrolled = withGroupStudents({ wanted: input.wanted, domain, members: answer.members, projects });
   const known = new Set(
     (['user', 'group'] as const).flatMap((kind) => answer[`${kind}s`].map(({ name }) => `${kind} ${name}`)),
   );
-  const unknownIn = (object: Reference) => peopleIn(object, domain).filter(({ kind, name }) => !known.has(`${kind} ${name}`));
+  const unknownIn = (object: Reference) =>
+    peopleIn(object, domain).filter(({ kind, name }) => !known.has(`${kind} ${name}`));
   const isHeld = (object: Reference): boolean =>
     unknownIn(object).length > 0 ||
-    partiesOf(object).some(({ kind, key }) => kind === 'project' && enrolled.unknown.some(({ prefix }) => key.startsWith(prefix)));
+    partiesOf(object).some(
+      ({ kind, key }) => kind === 'project' && enrolled.unknown.some(({ prefix }) => key.startsWith(prefix)),
+    );
   const missing = [
     ...enrolled.wanted.flatMap((object) => unknownIn(object).map((person) => ({ ...person, at: object.at }))),
-    ...courses.filter(({ group }) => !known.has(`group ${group}`)).map(({ group, at }) => ({ kind: 'group' as const, name: group, at })),
+    ...courses
+      .filter(({ group }) => !known.has(`group ${group}`))
+      .map(({ group, at }) => ({ kind: 'group' as const, name: group, at })),
   ];
   const { warnings, mistakes } = problems(answer, missing, domain);
   return {
@@ -83,7 +90,8 @@ export function withHeld(
   { isHeld }: DirectoryOutcome,
 ): { readonly found: readonly FoundObject[]; readonly held: readonly Reference[] } {
   const projects = new Set(found.filter(({ kind }) => kind === 'project').map(({ key }) => key));
-  const exists = (right: Reference): boolean => partiesOf(right).every(({ kind, key }) => kind !== 'project' || projects.has(key));
+  const exists = (right: Reference): boolean =>
+    partiesOf(right).every(({ kind, key }) => kind !== 'project' || projects.has(key));
   return {
     found: found.map((object) => (isHeld(object) ? { ...object, made: false, notes: undefined } : object)),
     held: given.filter((right) => isHeld(right) && exists(right)),
@@ -107,9 +115,17 @@ async function ask({ list, lists, wanted, given, signal }: Resolution, domain: s
   const people = [...wanted, ...given]
     .flatMap((object) => peopleIn(object, domain))
     .filter(({ name }) => name !== ANY_STUDENT);
-  const names = (of: Person['kind']): readonly string[] => people.filter(({ kind }) => kind === of).map(({ name }) => name);
+  const names = (of: Person['kind']): readonly string[] =>
+    people.filter(({ kind }) => kind === of).map(({ name }) => name);
   const membersOf = groupCoursesIn(wanted).map(({ group }) => group);
-  return readDirectory({ list, domainId, users: names('user'), groups: [...membersOf, ...names('group')], membersOf, signal });
+  return readDirectory({
+    list,
+    domainId,
+    users: names('user'),
+    groups: [...membersOf, ...names('group')],
+    membersOf,
+    signal,
+  });
 }
 
 /** People leave a university without the spec being changed, so a missing user is only a warning. */
@@ -122,7 +138,9 @@ function problems(
     const kept = 'its roles and courses are left as they are; `hastack status` checks its servers';
     return { warnings: [`the directory of ${domain} could not be read (${failure}); ${kept}`], mistakes: [] };
   }
-  const once = [...new Map(missing.toReversed().map((each) => [`${each.kind} ${each.name}`, each])).values()].toReversed();
+  const once = [
+    ...new Map(missing.toReversed().map((each) => [`${each.kind} ${each.name}`, each])).values(),
+  ].toReversed();
   const users = once.filter(({ kind }) => kind === 'user');
   const absent = `the directory of ${domain} has no user ${listed(users.map(({ name }) => name))}; their roles are left as they are`;
   return {

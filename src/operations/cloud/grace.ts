@@ -26,7 +26,8 @@ export function withGrace(planned: readonly ObjectChange[], grace: Grace): Cloud
     const { found } = change;
     const since = retiredSince(found);
     const left = found.kind === 'project' && grace.groupCourses.some(({ prefix }) => found.key.startsWith(prefix));
-    const until = left || (found.kind !== 'instance' && isStudent(found.key)) ? 'its course ends' : endOfGrace(since, grace);
+    const until =
+      left || (found.kind !== 'instance' && isStudent(found.key)) ? 'its course ends' : endOfGrace(since, grace);
     if (until === undefined) return [change];
     if (since === undefined) return [{ ...change, action: 'disable', until }];
     retained.push({ found, until });

@@ -27,7 +27,9 @@ export function withGroupStudents(enrolment: Enrolment): Enrolled {
   return {
     wanted: [...others, ...courses.flatMap(({ objects = [] }) => objects)],
     unknown: courses.filter(({ objects }) => objects === undefined).map(({ course }) => course),
-    warnings: courses.flatMap(({ course, warnings }) => warnings.map((text) => `${formatPosition(course.at)}: ${text}`)),
+    warnings: courses.flatMap(({ course, warnings }) =>
+      warnings.map((text) => `${formatPosition(course.at)}: ${text}`),
+    ),
   };
 }
 

@@ -222,7 +222,13 @@ export async function readLists(list: List, directory?: string): Promise<RawList
   const domains = list<Named>('identity', '/domains', 'domains');
   // A domain that is kept in LDAP is only listed by itself.
   const people = async <T>(what: string): Promise<readonly T[]> =>
-    (await Promise.all((await domains).filter(({ name }) => name !== directory).map(({ id }) => list<T>('identity', `/${what}?domain_id=${id}`, what)))).flat();
+    (
+      await Promise.all(
+        (await domains)
+          .filter(({ name }) => name !== directory)
+          .map(({ id }) => list<T>('identity', `/${what}?domain_id=${id}`, what)),
+      )
+    ).flat();
   const all = {
     domains,
     projects: list<RawProject>('identity', '/projects', 'projects'),

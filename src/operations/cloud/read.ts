@@ -56,7 +56,12 @@ export async function readCloud(
 }
 
 /** For an export: every object but the directory's, under its name in the cloud. */
-export async function readWholeCloud({ session, mark, ldapDomain, signal }: ReadCloud): Promise<readonly FoundObject[]> {
+export async function readWholeCloud({
+  session,
+  mark,
+  ldapDomain,
+  signal,
+}: ReadCloud): Promise<readonly FoundObject[]> {
   const lists = await readLists(listIn({ session, signal }), ldapDomain);
   const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: allDetails(lists) });
   return foundObjects({ raw, mark, adminProject: session.projectId });
@@ -67,7 +72,11 @@ function allDetails({ projects, users, groups }: RawLists): Details {
   return { instances: [], quotas: ids(projects), keyPairs: ids(users), members: ids(groups) };
 }
 
-function detailsOf(lists: RawLists, wanted: readonly Spoken[], { adminProject, domain }: { readonly adminProject: string; readonly domain: string | undefined }): Details {
+function detailsOf(
+  lists: RawLists,
+  wanted: readonly Spoken[],
+  { adminProject, domain }: { readonly adminProject: string; readonly domain: string | undefined },
+): Details {
   const names = namesOf(lists);
   const owners = (kind: Spoken['kind'], of: ReadonlyMap<string, string>): readonly string[] => {
     const keys = new Set(wanted.filter((each) => each.kind === kind).map(({ key }) => ownerOf(key)));

@@ -19,7 +19,9 @@ function courseMistakes(objects: readonly WantedObject[], domain: string | undef
   return groupCoursesIn(objects).flatMap(({ name, prefix, at }, index, all) => {
     if (domain === undefined) {
       const remediation = 'Configure services.keystone.ldap in the spec of the cluster, or list the students.';
-      return [{ at, message: `The course ${name} takes its students from a group, but there is no directory.`, remediation }];
+      return [
+        { at, message: `The course ${name} takes its students from a group, but there is no directory.`, remediation },
+      ];
     }
     if (all.findIndex((other) => other.prefix === prefix) < index)
       return [{ at, message: `There is another course named ${name}.`, remediation: 'Rename one of them.' }];

@@ -105,10 +105,12 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
     ...projects.flatMap((project) => projectObjects(spec, project, around)),
     ...projects.flatMap((project) => instanceObjects(project, around)),
     ...peopleOf(spec, domains),
-    ...students.filter(({ group }) => group === undefined).map(({ path, user, domain }) => ({
-      ...wish('user')(keyOf(domains(user), user), path),
-      once: { domainSaid: domain !== undefined },
-    })),
+    ...students
+      .filter(({ group }) => group === undefined)
+      .map(({ path, user, domain }) => ({
+        ...wish('user')(keyOf(domains(user), user), path),
+        once: { domainSaid: domain !== undefined },
+      })),
     ...sharedObjects(spec, around),
   ];
 }
@@ -126,7 +128,9 @@ type DomainOf = (person: string, otherwise?: string) => string;
 function domainsOf(files: readonly CloudFile[], today: string): DomainOf {
   const named = new Map(
     files.flatMap(({ spec }) => [
-      ...studentsOf(spec, today).filter(({ group }) => group === undefined).map(({ user, domain }) => [user, domain] as const),
+      ...studentsOf(spec, today)
+        .filter(({ group }) => group === undefined)
+        .map(({ user, domain }) => [user, domain] as const),
       ...Object.entries({ ...spec.groups, ...spec.users }).map(([name, { domain }]) => [name, domain] as const),
     ]),
   );

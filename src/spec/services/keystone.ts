@@ -12,7 +12,11 @@ export default service({
   openstack: { packages: 'keystone', directory: 'keystone', localDatabase: true },
   files: ['keystone.conf', 'keystone-uwsgi.ini', 'keystone.service'],
   atVip: true,
-  options: { mode, region: value.reference.optional().describe('Region name in the catalogue.'), ldap: ldap.optional() },
+  options: {
+    mode,
+    region: value.reference.optional().describe('Region name in the catalogue.'),
+    ldap: ldap.optional(),
+  },
   profiles: [
     {
       for: 'twin',

@@ -45,9 +45,16 @@ export async function ldapCloud() {
   const printed: string[] = [];
   const hastack = async (command: string, { ldap, cloud }: Variant) => {
     const services = { ...spec.services, keystone: { ldap } };
-    await writeFile(join(directory, 'cluster.yaml'), stringify({ ...spec, services, cloud }, { aliasDuplicateObjects: false }));
+    await writeFile(
+      join(directory, 'cluster.yaml'),
+      stringify({ ...spec, services, cloud }, { aliasDuplicateObjects: false }),
+    );
     const words = [...command.split(' '), '--lab', '--state', dirname(lab.stateDir)];
-    const { code = 0, stdout, stderr }: Ended = await run(HASTACK, words, { cwd: directory }).catch((error: Ended) => error);
+    const {
+      code = 0,
+      stdout,
+      stderr,
+    }: Ended = await run(HASTACK, words, { cwd: directory }).catch((error: Ended) => error);
     printed.push(stdout, stderr);
     return { code, text: `${stdout}${stderr}` };
   };
@@ -55,9 +62,17 @@ export async function ldapCloud() {
   const logIn = async (name: string, options: Credentials = {}) => {
     const started = performance.now();
     const request = { url: `${api.login.url}/auth/tokens`, body: authBody(name, options), deadlineMs: 60_000 };
-    const { status, body } = await api.client.request({ ...request, method: 'POST', headers: { 'content-type': 'application/json' } });
+    const { status, body } = await api.client.request({
+      ...request,
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+    });
     const { token } = (status === 201 ? JSON.parse(body) : {}) as { token?: { roles?: { name: string }[] } };
-    return { status, roles: token?.roles?.map((role) => role.name).toSorted(), seconds: (performance.now() - started) / 1000 };
+    return {
+      status,
+      roles: token?.roles?.map((role) => role.name).toSorted(),
+      seconds: (performance.now() - started) / 1000,
+    };
   };
   return { ...api, lab, directory, on, slapd, hastack, logIn, printed };
 }
@@ -75,7 +90,10 @@ interface Credentials {
   readonly project?: string;
 }
 
-export function authBody(name: string, { password = passwordOf(name), domain = 'campus', project }: Credentials = {}): string {
+export function authBody(
+  name: string,
+  { password = passwordOf(name), domain = 'campus', project }: Credentials = {},
+): string {
   const identity = { methods: ['password'], password: { user: { name, password, domain: { name: domain } } } };
   const scope = project === undefined ? undefined : { project: { name: project, domain: { name: 'Default' } } };
   return JSON.stringify({ auth: { identity, scope } });

@@ -33,7 +33,10 @@ export class Slapd {
     await this.restore();
     await this.on(`mkdir -p /srv/ldap\n${withInput('cat >/srv/ldap/entries.ldif', entries())}`);
     const script = await readFile(new URL('slapd.sh', import.meta.url), 'utf8');
-    await this.on(`${sh`export BIND_PASSWORD=${BIND_PASSWORD}`}\n${withInput('cat >/srv/ldap/start', script)}\nsh /srv/ldap/start </dev/null`, 600);
+    await this.on(
+      `${sh`export BIND_PASSWORD=${BIND_PASSWORD}`}\n${withInput('cat >/srv/ldap/start', script)}\nsh /srv/ldap/start </dev/null`,
+      600,
+    );
   }
 
   async ca(name: 'ca' | 'other-ca'): Promise<string> {
@@ -42,11 +45,14 @@ export class Slapd {
 
   async setMembers(group: string, members: readonly string[]): Promise<void> {
     const lines = members.map((name) => `member: ${userDn(name)}`);
-    await this.modify([`dn: cn=${group},ou=groups,${SUFFIX}`, 'changetype: modify', 'replace: member', ...lines].join('\n'));
+    await this.modify(
+      [`dn: cn=${group},ou=groups,${SUFFIX}`, 'changetype: modify', 'replace: member', ...lines].join('\n'),
+    );
   }
 
   async modify(ldif: string): Promise<void> {
-    for (const server of [1, 2]) await this.on(withInput(`ldapmodify -Q -Y EXTERNAL -H ldapi://%2Frun%2Fldap${server}`, ldif));
+    for (const server of [1, 2])
+      await this.on(withInput(`ldapmodify -Q -Y EXTERNAL -H ldapi://%2Frun%2Fldap${server}`, ldif));
   }
 
   /** The kernel still accepts connections for it. */
@@ -66,7 +72,15 @@ export class Slapd {
 
 /** More users than the servers' size limit. */
 function entries(): string {
-  const users = ['anna', 'ben', 'cleo', 'dora', 'gone', ODD_NAME, ...Array.from({ length: 30 }, (_, index) => `user${index}`)];
+  const users = [
+    'anna',
+    'ben',
+    'cleo',
+    'dora',
+    'gone',
+    ODD_NAME,
+    ...Array.from({ length: 30 }, (_, index) => `user${index}`),
+  ];
   const groups = { teachers: ['anna'], 'algo-2027': ['ben', 'cleo', ODD_NAME] };
   return [
     `dn: ${SUFFIX}\nobjectClass: dcObject\nobjectClass: organization\ndc: example\no: example\n`,

@@ -71,8 +71,9 @@ it.each([
 });
 
 it.each([
-  ['LDAP', GOOD.replace('mode: active-active', 'ldap: {}'), /LDAP.* not supported/],
-  ['a domain file', GOOD.replace('keystone.conf', 'keystone.campus.conf'), /LDAP are not supported/],
+  ['single sign-on', GOOD.replace('mode: active-active', 'oidc: {}'), /sign-on is not supported/],
+  ['LDAP in the wrong place', `${GOOD}ldap: {}`, /services\.keystone/],
+  ['a domain file', GOOD.replace('keystone.conf', 'keystone.campus.conf'), /under services\.keystone\.ldap/],
   ['ACME', `${GOOD}tls: { public: { acme: true } }`, /ACME.* not supported/],
   ['GPUs', GOOD.replace('ctl1: {', 'ctl1: { gpus: 2,'), /GPU.* not supported/],
   ['instances on NFS', GOOD.replace('services:', 'services:\n  nova: { server: "a:/b" }'), /Put volumes on NFS/],

@@ -26,7 +26,11 @@ const CHECK = 'python3 -I -m hastack_ldap_check';
 const URL_PREFIX = 'hastack:';
 
 /** ACCOUNTDISABLE of userAccountControl; 512 is a normal account. */
-const DISABLED_IN_AD = { user_enabled_attribute: 'userAccountControl', user_enabled_mask: 2, user_enabled_default: 512 };
+const DISABLED_IN_AD = {
+  user_enabled_attribute: 'userAccountControl',
+  user_enabled_mask: 2,
+  user_enabled_default: 512,
+};
 
 /** They come before keystone.conf, which makes Keystone use them. */
 export function ldapFiles(ctx: ClusterContext, unit: ResourceId): readonly Resource[] {
