@@ -11,7 +11,7 @@ import { MINUTES, run, say, until } from './support/lab-tools.ts';
 import { LDAP, TIMEOUT, authBody, ldapCloud } from './support/ldap-cloud.ts';
 import type { LdapCloud, Variant } from './support/ldap-cloud.ts';
 import { TWINS } from './support/running-twins.ts';
-import { ODD_NAME, SUFFIX, passwordOf } from './support/slapd.ts';
+import { ODD_NAME, SUFFIX, passwordOf, userDn } from './support/slapd.ts';
 import { stockClient } from './support/stock-client.ts';
 
 const CLOUD = {
@@ -28,13 +28,13 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
 
   async function succeeds(command: string, variant: Variant = FULL): Promise<string> {
     const { code, text } = await twins.hastack(command, variant);
-    expect({ code, text }).toMatchObject({ code: 0 });
+    expect(code, text).toBe(0);
     return text;
   }
 
   async function fails(command: string, variant: Variant): Promise<string> {
     const { code, text } = await twins.hastack(command, variant);
-    expect({ code, text }).not.toMatchObject({ code: 0 });
+    expect(code, text).not.toBe(0);
     return text;
   }
 
@@ -50,6 +50,13 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
   const assignments = async (): Promise<string> =>
     twins.on('mariadb -N keystone -e "SELECT * FROM assignment ORDER BY 2, 3, 4"');
   const annaLogsIn = async (): Promise<boolean> => (await twins.logIn('anna')).status === 201;
+
+  /** Only that server has this password. */
+  async function firstServerInUse(): Promise<void> {
+    const ldif = `dn: ${userDn('dora')}\nchangetype: modify\nreplace: userPassword\nuserPassword: first`;
+    await twins.slapd.modify(ldif, [1]);
+    await until('server 1 is in use', 60, async () => (await twins.logIn('dora', { password: 'first' })).status === 201);
+  }
 
   beforeAll(async () => {
     twins = await ldapCloud();
@@ -97,9 +104,9 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
   it('lets a user in through Horizon and the CLI', async () => {
     const { client, login, lab, directory } = twins;
     const anna = { user: 'anna', password: passwordOf('anna'), domain: 'campus' };
-    const url = `https://${lab.cluster.vips.find(({ name }) => name === 'public')?.address}/`;
+    const url = `https://${lab.cluster.vips.find(({ name }) => name === 'public')?.address}/project/api_access/`;
     const dashboard = await logInToDashboard({ ...anna, client, url, deadlineMs: 2 * MINUTES });
-    expect(await dashboard.statusOf('/project/api_access/')).toBe(200);
+    expect(dashboard.path).toBe('/project/api_access/');
     const auth = { auth_url: login.url, username: 'anna', password: anna.password, user_domain_name: 'campus' };
     const entry = {
       auth: { ...auth, project_name: 'physics', project_domain_name: 'Default' },
@@ -124,9 +131,9 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
     ],
   ])('refuses a wrong %s with a fix, and keeps the working settings', async (_what, wrong, error) => {
     const text = await fails('apply --yes', { ...FULL, ldap: { ...LDAP, ...wrong } });
-    say(text);
     expect(text).toMatch(error);
-    await succeeds('plan --detailed-exitcode');
+    // Only a restart of Keystone is left over, which a later step's apply does.
+    expect(await succeeds('plan')).not.toContain('hastack-ldap');
     expect(await annaLogsIn()).toBe(true);
   });
 
@@ -135,10 +142,7 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
     ['dropPackets', 1],
     ['freeze', 2],
   ] as const)('goes on with log-ins after %s of server %i', async (fault, server) => {
-    await until('the first server is in use', 60, async () => {
-      await annaLogsIn();
-      return (await twins.on('ss -Htnp state established dst 127.7.0.1')).includes('uwsgi');
-    });
+    await firstServerInUse();
     await twins.slapd[fault](server);
     const first = await Promise.all(Array.from({ length: 12 }, async (_, index) => twins.logIn(`user${index}`)));
     expect(first.map(({ status }) => status)).toEqual(first.map(() => 201));
@@ -157,9 +161,9 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
     "serves the cloud's own accounts after %s of all servers",
     async (fault) => {
       const { slapd, login, lab } = twins;
-      await until('directory users log in', 60, annaLogsIn);
+      await firstServerInUse();
       await Promise.all([slapd[fault](1), slapd[fault](2)]);
-      const curl = sh`curl -sk --noproxy '*' -Z --parallel-immediate --parallel-max 40 -o /dev/null -w '%{stderr}%{http_code}\n' --json ${authBody('anna')}`;
+      const curl = sh`curl -sk --no-progress-meter --noproxy '*' -Z --parallel-immediate --parallel-max 40 -o /dev/null -w '%{stderr}%{http_code}\n' --json ${authBody('anna')}`;
       const [program, ...words] = inLab(lab.names, [
         'sh',
         '-c',

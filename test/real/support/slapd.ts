@@ -50,8 +50,8 @@ export class Slapd {
     );
   }
 
-  async modify(ldif: string): Promise<void> {
-    for (const server of [1, 2])
+  async modify(ldif: string, servers: readonly Server[] = [1, 2]): Promise<void> {
+    for (const server of servers)
       await this.on(withInput(`ldapmodify -Q -Y EXTERNAL -H ldapi://%2Frun%2Fldap${server}`, ldif));
   }
 

@@ -39,7 +39,8 @@ def examine(settings: Settings, server: str) -> Problem | None:
     for kind, (base, query) in settings.trees.items():
         try:
             if not search(connection, Search(base, ldap.SCOPE_SUBTREE, query, ["1.1"]), 1):
-                return Problem(f"has no {kind} matching {query} in {base}. Correct {KEY}.{kind}, or let bind.dn read them")
+                fix = f"Correct {KEY}.{kind}, or let bind.dn read them"
+                return Problem(f"has no {kind} matching {query} in {base}. {fix}")
         except (ldap.SERVER_DOWN, ldap.TIMEOUT) as error:
             return silent(error)
         except ldap.LDAPError as error:

@@ -31,7 +31,7 @@ REFUSED_PROBE_SECONDS = 60
 # Firewalls and servers drop idle connections, often silently.
 IDLE_SECONDS = 30
 # The share of the timeout after which a server with all its slots taken counts as stalled.
-STALL_SHARE = 1 / 3
+STALL_SHARE = 1 / 6
 
 SERVER_FAULTS = (ldap.SERVER_DOWN, ldap.TIMEOUT, ldap.CONNECT_ERROR, ldap.UNAVAILABLE, ldap.BUSY)
 

@@ -90,11 +90,14 @@ export function ldapDomain({ cluster: { ldap } }: ClusterContext): readonly Reso
 
 export function ldapHealth({ cluster }: ClusterContext): readonly HealthCheck[] {
   if (cluster.ldap === undefined) return [];
-  return [{ name: 'The LDAP servers answer', script: `${CHECK} health ${LDAP_SETTINGS}`, advisory: true }];
+  const script = `[ -e ${LDAP_SETTINGS} ] || { echo 'LDAP is not set up on this host: run hastack apply'; exit 1; }
+${CHECK} health ${LDAP_SETTINGS}`;
+  return [{ name: 'The LDAP servers answer', script, advisory: true }];
 }
 
 function baseAndFilter({ base, objectClass, id, name, filter = '' }: LdapTree): readonly string[] {
-  return [base, `(&(objectClass=${objectClass})(${id}=*)(${name}=*)${filter})`];
+  const present = [...new Set([id, name])].map((attribute) => `(${attribute}=*)`).join('');
+  return [base, `(&(objectClass=${objectClass})${present}${filter})`];
 }
 
 function domainConf({ kind, servers, users, groups }: Ldap): string {
