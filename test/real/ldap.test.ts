@@ -55,7 +55,11 @@ describe.skipIf(TWINS === undefined)('an LDAP directory', { timeout: 20 * MINUTE
   async function firstServerInUse(): Promise<void> {
     const ldif = `dn: ${userDn('dora')}\nchangetype: modify\nreplace: userPassword\nuserPassword: first`;
     await twins.slapd.modify(ldif, [1]);
-    await until('server 1 is in use', 60, async () => (await twins.logIn('dora', { password: 'first' })).status === 201);
+    await until(
+      'server 1 is in use',
+      60,
+      async () => (await twins.logIn('dora', { password: 'first' })).status === 201,
+    );
   }
 
   beforeAll(async () => {
