@@ -98,7 +98,7 @@ it('only disables the project of a missing member, also without a grace period',
 
 it.each([
   ['is unreachable', () => cloud.fail(LOOKUPS), /could not be read/],
-  ['cannot list the members', () => cloud.fail(/GET .*\/groups\/\w+\/users/), /could not be read/],
+  ['cannot list the members', () => cloud.fail(/GET .*\/groups\/[\w-]+\/users/), /could not be read/],
   ['has an empty group', () => enrol(), /no members/],
   ['has two groups of the name', () => insert(cloud.state, 'groups', { name: 'class', domain_id: campus }), /2 groups/],
 ])('leaves the course alone and does the rest when the directory %s', async (_case, fault, says) => {

@@ -3,20 +3,26 @@ import { z } from 'zod';
 import { LDAP_KINDS } from '../../model/ldap.ts';
 import * as value from './values.ts';
 
-const dn = z
-  .string()
-  .regex(/^[A-Za-z][\w-]*=\P{Cc}*[^\s\p{Cc}]$/u)
-  .meta({ title: 'a distinguished name, in quotes', examples: ['"ou=people,dc=example,dc=org"'] });
+function dn(example: string) {
+  return z
+    .string()
+    .regex(/^[A-Za-z][\w-]*=\P{Cc}*[^\s\p{Cc}]$/u)
+    .meta({ title: 'a distinguished name, in quotes', examples: [`"${example},dc=example,dc=org"`] });
+}
 
-const attribute = z
-  .string()
-  .regex(/^[A-Za-z][A-Za-z0-9-]{0,63}$/)
-  .meta({ title: 'a name from the LDAP schema', examples: ['uid'] });
+function attribute(example: string) {
+  return z
+    .string()
+    .regex(/^[A-Za-z][A-Za-z0-9-]{0,63}$/)
+    .meta({ title: 'a name from the LDAP schema', examples: [example] });
+}
 
-const filter = z
-  .string()
-  .regex(/^\(\P{Cc}+\)$/u)
-  .meta({ title: 'an LDAP filter in parentheses', examples: ['"(employeeType=student)"'] });
+function filter(example: string) {
+  return z
+    .string()
+    .regex(/^\(\P{Cc}+\)$/u)
+    .meta({ title: 'an LDAP filter in parentheses', examples: [`"${example}"`] });
+}
 
 const server = z
   .string()
@@ -25,7 +31,7 @@ const server = z
 
 const bind = z
   .strictObject({
-    dn: dn.describe('Account with which Keystone searches. It needs read access only.'),
+    dn: dn('cn=keystone').describe('Account with which Keystone searches. It needs read access only.'),
     password: value.path
       .describe('File with its password.')
       .meta({ title: 'the path of a file, relative to this one', examples: ['ldap.password'] }),
@@ -34,22 +40,22 @@ const bind = z
 
 const users = z
   .strictObject({
-    base: dn.describe('Subtree with the users.'),
-    filter: filter.optional().describe('Only users that match may log in.'),
-    objectClass: attribute.optional().describe('inetOrgPerson unless given; user in Active Directory.'),
-    name: attribute.optional().describe('Attribute with the login name. uid unless given; sAMAccountName in Active Directory.'),
-    id: attribute.optional().describe('Attribute that identifies a user for good; same default as `name`. Cannot change while users have roles.'),
+    base: dn('ou=people').describe('Subtree with the users.'),
+    filter: filter('(employeeType=student)').optional().describe('Only users that match may log in.'),
+    objectClass: attribute('posixAccount').optional().describe('inetOrgPerson unless given; user in Active Directory.'),
+    name: attribute('mail').optional().describe('Attribute with the login name. uid unless given; sAMAccountName in Active Directory.'),
+    id: attribute('entryUUID').optional().describe('Attribute that identifies a user permanently. uid unless given; sAMAccountName in Active Directory. Cannot change while users have roles.'),
   })
   .meta({ title: 'where the users are', examples: ['{ base: "ou=people,dc=example,dc=org" }'] }); // prettier-ignore
 
 const groups = z
   .strictObject({
-    base: dn.describe('Subtree with the groups.'),
-    filter: filter.optional().describe('Only groups that match are visible.'),
-    objectClass: attribute.optional().describe('groupOfNames unless given; group in Active Directory.'),
-    name: attribute.optional().describe('Attribute with the name. cn unless given; sAMAccountName in Active Directory.'),
-    id: attribute.optional().describe('Attribute that identifies a group for good; same default as `name`. Cannot change while groups have roles.'),
-    member: attribute.optional().describe('Attribute with the members. member unless given; memberUid for posixGroup, uniqueMember for groupOfUniqueNames.'),
+    base: dn('ou=groups').describe('Subtree with the groups.'),
+    filter: filter('(cn=cloud-*)').optional().describe('Only groups that match are visible.'),
+    objectClass: attribute('posixGroup').optional().describe('groupOfNames unless given; group in Active Directory.'),
+    name: attribute('cn').optional().describe('Attribute with the name. cn unless given; sAMAccountName in Active Directory.'),
+    id: attribute('entryUUID').optional().describe('Attribute that identifies a group permanently. cn unless given; sAMAccountName in Active Directory. Cannot change while groups have roles.'),
+    member: attribute('uniqueMember').optional().describe('Attribute with the members. member unless given; memberUid for posixGroup, uniqueMember for groupOfUniqueNames.'),
   })
   .meta({ title: 'where the groups are', examples: ['{ base: "ou=groups,dc=example,dc=org" }'] }); // prettier-ignore
 
@@ -67,7 +73,7 @@ export const ldap = z
       .max(4)
       .describe('Replicas, in order of preference. ldap:// uses StartTLS; nothing is sent without TLS.')
       .meta({ title: 'a list of one to four URLs', examples: ['[ldaps://ldap1.example.org, ldaps://ldap2.example.org]'] }),
-    ca: value.path.optional().describe("PEM file with the CA of the servers' certificates; Debian's public CAs unless given."),
+    ca: value.path.optional().describe("PEM file with the CA of the servers' certificates; Debian's public CAs unless given.").meta({ title: 'a path, relative to this file', examples: ['campus-ca.pem'] }),
     bind,
     timeout: value.duration.optional().describe('How long to wait for a server before the next is tried, 1s to 10s. 3s unless given.'),
     users,

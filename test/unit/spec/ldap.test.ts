@@ -26,7 +26,7 @@ it('accepts a directory, and a course from one of its groups', () => {
 });
 
 it.each([
-  [{ domain: 'Default' }, /own accounts/],
+  [{ domain: 'heat' }, /own accounts/],
   [{ domain: "a'b" }, /domain/],
   [{ servers: ['ldaps://a'] }, /only one server/],
   [{ servers: ['a.example.org', 'ldaps://b'] }, /ldaps:\/\//],

@@ -1,6 +1,7 @@
 // Rules about what a site probably expects and would not get: traffic on its networks, protections, LDAP.
 import { expect, it } from 'vitest';
 import { checkSpec } from '../../../src/spec/check.ts';
+import { SAMPLE_LDAP } from '../../support/sample-ldap.ts';
 import { GOOD, expectFound, expectMended, lineOf } from '../../support/spec-rules.ts';
 import type { RuleCase } from '../../support/spec-rules.ts';
 
@@ -52,6 +53,14 @@ const CASES: readonly RuleCase[] = [
     line: 'driver: ldap',
     says: /service accounts in LDAP/,
     follow: [['driver: ldap', 'driver: sql']],
+  },
+  {
+    rule: 'ldap',
+    why: 'the directory in the domain of admin',
+    edits: [['mode: active-active', `ldap: ${JSON.stringify({ ...SAMPLE_LDAP, domain: 'Default' })}`]],
+    line: 'ldap:',
+    says: /own accounts/,
+    follow: [['"Default"', 'campus']],
   },
 ];
 
