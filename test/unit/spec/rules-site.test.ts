@@ -1,6 +1,7 @@
 // Rules about what a site probably expects and would not get: traffic on its networks, protections, LDAP.
 import { expect, it } from 'vitest';
 import { checkSpec } from '../../../src/spec/check.ts';
+import { SAMPLE_LDAP } from '../../support/sample-ldap.ts';
 import { GOOD, expectFound, expectMended, lineOf } from '../../support/spec-rules.ts';
 import type { RuleCase } from '../../support/spec-rules.ts';
 
@@ -53,6 +54,14 @@ const CASES: readonly RuleCase[] = [
     says: /service accounts in LDAP/,
     follow: [['driver: ldap', 'driver: sql']],
   },
+  {
+    rule: 'ldap',
+    why: 'the directory in the domain of admin',
+    edits: [['mode: active-active', `ldap: ${JSON.stringify({ ...SAMPLE_LDAP, domain: 'Default' })}`]],
+    line: 'ldap:',
+    says: /own accounts/,
+    follow: [['"Default"', 'campus']],
+  },
 ];
 
 it.each(CASES)('$rule: $why', (each) => {
@@ -71,8 +80,9 @@ it.each([
 });
 
 it.each([
-  ['LDAP', GOOD.replace('mode: active-active', 'ldap: {}'), /LDAP.* not supported/],
-  ['a domain file', GOOD.replace('keystone.conf', 'keystone.campus.conf'), /LDAP are not supported/],
+  ['single sign-on', GOOD.replace('mode: active-active', 'oidc: {}'), /sign-on is not supported/],
+  ['LDAP in the wrong place', `${GOOD}ldap: {}`, /services\.keystone/],
+  ['a domain file', GOOD.replace('keystone.conf', 'keystone.campus.conf'), /under services\.keystone\.ldap/],
   ['ACME', `${GOOD}tls: { public: { acme: true } }`, /ACME.* not supported/],
   ['GPUs', GOOD.replace('ctl1: {', 'ctl1: { gpus: 2,'), /GPU.* not supported/],
   ['instances on NFS', GOOD.replace('services:', 'services:\n  nova: { server: "a:/b" }'), /Put volumes on NFS/],
