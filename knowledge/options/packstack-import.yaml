@@ -47,7 +47,7 @@ maps:
 
 rows:
   notes:
-    - [SWIFT_INSTALL, 'yes', 'Swift, this version does not deploy it']
+    - [SWIFT_INSTALL, 'yes', 'Swift, which needs empty disks: name them in services.swift.devices']
     - [CEILOMETER_INSTALL, 'yes', 'Ceilometer, this version does not deploy it']
     - [AODH_INSTALL, 'yes', 'Aodh, this version does not deploy it']
     - [GNOCCHI_INSTALL, 'yes', 'Gnocchi, this version does not deploy it']

@@ -13,7 +13,7 @@ import { asTyped } from './as-typed.ts';
 import { prepareRun } from './run-input.ts';
 import { specArgument } from './spec-argument.ts';
 import { specFileFindings } from './spec-files.ts';
-import type { World } from './world.ts';
+import { labDirectory, stateDirectory } from './state-directory.ts';
 
 interface CheckFlags {
   readonly hosts?: boolean;
@@ -55,7 +55,7 @@ async function checkSpecFile(call: Call<CheckFlags>, path: string): Promise<numb
       hint: 'twins are looked at with `hastack check --hosts --lab`',
     });
   }
-  const loaded = await withDeploymentFindings(await loadChecked(path, courseDay(call.world.clock.now())), call.world);
+  const loaded = await withDeploymentFindings(await loadChecked(path, courseDay(call.world.clock.now())), call);
   // What is wrong in the file comes first: hosts are looked at when it says what to look for.
   const looked = call.flags.hosts && isSound(loaded) ? await lookAtHosts(call, loaded) : undefined;
   if (looked !== undefined && 'entered' in looked) return looked.entered;
@@ -67,12 +67,15 @@ async function checkSpecFile(call: Call<CheckFlags>, path: string): Promise<numb
 }
 
 /** Not part of loadChecked: `plan` and `apply` read and render the files anyway, and stop at the same critical faults. */
-async function withDeploymentFindings(loaded: LoadedSpec, world: World): Promise<LoadedSpec> {
+async function withDeploymentFindings(loaded: LoadedSpec, { world, flags }: Call<CheckFlags>): Promise<LoadedSpec> {
   const { cluster, cloudFiles, config } = loaded;
   if (cluster === undefined) return loaded;
   const { hostFeatureFindings } = await import('../spec/host-features.ts');
+  const { ringFindings } = await import('./ring-findings.ts');
+  const state = { spec: loaded.file, cluster: cluster.name, state: flags.state };
   const findings = [
     ...loaded.findings,
+    ...ringFindings(loaded, flags.lab ? labDirectory(state) : stateDirectory(state)),
     ...(await specFileFindings(loaded, world)),
     ...hostFeatureFindings(cloudFiles, cluster, config),
   ];

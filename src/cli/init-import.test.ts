@@ -70,7 +70,7 @@ it.each([
     'ml2_conf.ini': { ml2_type_vlan: { network_vlan_ranges: 'lan:100:200' } },
   });
   expect(cluster?.ntp).toEqual(['198.51.100.1']);
-  expect(out).toContain(`${answers}:11:1: CONFIG_SWIFT_INSTALL: Swift, this version does not deploy it`);
+  expect(out).toContain(`${answers}:11:1: CONFIG_SWIFT_INSTALL: Swift, which needs empty disks`);
   expect(out).toContain(`${answers}:7:1: CONFIG_KEYSTONE_ADMIN_PW stands here and in line 8, which counts`);
   expect(out).toContain(`${answers}:10:1: OS23 Volumes lie on the disks of one host`);
   expect(out).toContain('OS24 One controller');

@@ -34,6 +34,10 @@ const MONITORED = sampleCluster({
   },
 });
 
+const SWIFT = sampleCluster({
+  services: { ...sampleCluster().services, swift: { hosts: CONTROLLERS, devices: ['/dev/sdb', '/srv/objects'] } },
+});
+
 const CASES = [
   { name: 'ctl1', host: 'ctl1', folder: '', cluster: identity, wanted: () => true },
   // What a cloud has beyond an identity service, and what its endpoints make of the balancer.
@@ -42,10 +46,16 @@ const CASES = [
   { name: 'ctl1 with monitoring', host: 'ctl1', folder: 'monitoring/', cluster: MONITORED, wanted: ofMonitoring },
   { name: 'ctl1 with Neutron agents', host: 'ctl1', folder: 'ovs/ctl1/', cluster: AGENTS, wanted: ofNeutron },
   { name: 'cmp1 with Neutron agents', host: 'cmp1', folder: 'ovs/cmp1/', cluster: AGENTS, wanted: ofNeutron },
+  { name: 'ctl1 with Swift', host: 'ctl1', folder: 'swift/', cluster: SWIFT, wanted: ofSwift },
 ];
 
 function ofNeutron(component: string): boolean {
   return component.startsWith('neutron');
+}
+
+/** The files of swift-rings are its programs, copied as they are. */
+function ofSwift(component: string): boolean {
+  return isNew(component) && component !== 'swift-rings';
 }
 
 function ofMonitoring(component: string): boolean {

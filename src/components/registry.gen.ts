@@ -52,6 +52,10 @@ import qdeviceClient from './qdevice-client.ts';
 import rabbitmq from './rabbitmq/component.ts';
 import rabbitmqMirrored from './rabbitmq-mirrored.ts';
 import resolver from './resolver.ts';
+import swift from './swift/component.ts';
+import swiftDisks from './swift-disks.ts';
+import swiftRings from './swift-rings.ts';
+import swiftStorage from './swift-storage.ts';
 import tokenCheck from './token-check.ts';
 
 export const COMPONENTS = [
@@ -108,6 +112,10 @@ export const COMPONENTS = [
   rabbitmq,
   rabbitmqMirrored,
   resolver,
+  swift,
+  swiftDisks,
+  swiftRings,
+  swiftStorage,
   tokenCheck,
 ];
 
@@ -165,4 +173,8 @@ export type ComponentId =
   | 'rabbitmq'
   | 'rabbitmq-mirrored'
   | 'resolver'
+  | 'swift'
+  | 'swift-disks'
+  | 'swift-rings'
+  | 'swift-storage'
   | 'token-check';

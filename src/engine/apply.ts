@@ -79,7 +79,13 @@ async function judgeRefusals(run: ApplyRun): Promise<void> {
     } catch (error) {
       if (!isExpected(error)) throw error;
     }
-    run.fail(new Failure({ code: 'recover-needed', message: refusal.reason, hint: refusal.hint }));
+    run.fail(
+      new Failure({
+        code: group === undefined ? 'refused' : 'recover-needed',
+        message: refusal.reason,
+        hint: refusal.hint,
+      }),
+    );
   }
 }
 

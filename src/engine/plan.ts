@@ -7,6 +7,7 @@ import type { RunEvent } from '../model/event.ts';
 import type { MemberGroup } from '../model/member-group.ts';
 import type { Change, Plan, PlanSummary, ResourceId } from '../model/resource.ts';
 import { asUnit, resourceHash, withConfigHashes } from './config-hash.ts';
+import { kindOf } from './context.ts';
 import type { Connections, EngineContext, Kinds } from './context.ts';
 import type { DesiredComponent, DesiredState, DesiredStep } from './desired.ts';
 import { groupViews, shapeOf } from './group-views.ts';
@@ -52,7 +53,7 @@ export function buildPlan(desired: DesiredState, kinds: Kinds, readings: Cluster
   const groups = groupsById(desired);
   const may = ({ host }: { readonly host: string }): boolean => desired.limit?.includes(host) !== false;
   const changes: Change[] = [];
-  const refusals: Plan['refusals'][number][] = [];
+  const refusals = resourceRefusals(assessed, kinds);
   for (const { component, step, index } of stepsOf(desired)) {
     for (const one of assessed.filter((item) => item.component === component.id && item.step === index)) {
       changes.push(...changesOf(one, { touched, groups, readings }));
@@ -74,8 +75,26 @@ export function buildPlan(desired: DesiredState, kinds: Kinds, readings: Cluster
       reason === undefined ? [] : [{ host, resource: resource.id, reason }],
     ),
     ...(leftAlone.length === 0 ? {} : { leftAlone }),
+    ...pendingOf(assessed, kinds),
   };
   return { desired, readings, plan, factsHash: hashFacts(assessed, { desired, kinds, readings }) };
+}
+
+function resourceRefusals(assessed: readonly Assessment[], kinds: Kinds): Plan['refusals'][number][] {
+  return assessed.flatMap(({ host, resource, reading }) => {
+    const refusal = kindOf(kinds, resource.kind).refusal?.(reading);
+    return refusal === undefined
+      ? []
+      : [{ group: resource.id, reason: `${host}: ${refusal.reason}`, hint: refusal.hint }];
+  });
+}
+
+function pendingOf(assessed: readonly Assessment[], kinds: Kinds): Pick<Plan, 'pending'> {
+  const pending = assessed.flatMap(({ host, resource, reading }) => {
+    const reason = kindOf(kinds, resource.kind).pending?.(reading);
+    return reason === undefined ? [] : [{ host, resource: resource.id, reason }];
+  });
+  return pending.length === 0 ? {} : { pending };
 }
 
 function summarise(changes: readonly Change[]): PlanSummary {

@@ -8,6 +8,7 @@ import { checkReachable } from '../engine/connect.ts';
 import type { Connections } from '../engine/context.ts';
 import type { PlannedCluster } from '../engine/plan.ts';
 import { HastackError } from '../model/error.ts';
+import { hasSwift, ringShape } from '../model/swift.ts';
 import { applyPhase } from '../phases/apply.ts';
 import type { ApplyOptions } from '../phases/apply.ts';
 import { awaitHealthy } from '../phases/await-healthy.ts';
@@ -20,6 +21,7 @@ import { settleRings } from '../phases/key-rings.ts';
 import { withRun } from '../phases/run.ts';
 import { copyState } from '../phases/state-copy.ts';
 import type { Run, RunInput } from '../phases/run.ts';
+import { keepRingShape } from '../store/ring-shape.ts';
 
 const HEALTHY_SECONDS = 180;
 
@@ -92,6 +94,8 @@ export async function converge(run: Run, connections: Connections, options: Depl
   if (error !== undefined) return { planned, outcome, error };
   await giveBack(run, connections.sessions, putBack(planned));
   if (run.input.limit === undefined) settleRings({ ...run.context, clock: run.engine.clock }, run.keeper);
+  if (run.input.limit === undefined && hasSwift(run.input.cluster))
+    keepRingShape(run.input.stateRoot, ringShape(run.input.cluster));
   writeCredentials(run);
   await copyState(run, connections.sessions);
   return { planned, outcome };

@@ -65,6 +65,10 @@ export interface ResourceKind<D, S> {
   notApplicable?(desired: D, reading: Reading<S>): string | undefined;
   /** What others have made in it, which stays as it is: shown, never a change. */
   leftAlone?(desired: D, reading: Reading<S>): readonly string[];
+  /** Why the spec must not be applied to this host: the run stops before it changes anything. */
+  refusal?(reading: Reading<S>): { readonly reason: string; readonly hint: string } | undefined;
+  /** Why it is not as desired and cannot be changed yet: shown, never a change. */
+  pending?(reading: Reading<S>): string | undefined;
   /**
    * For what may cut the way into the host (rules, bridges, addresses): a script that is run before the change and
    * prints the script that brings the present state back; both run under `set -e` in one directory, where files may
@@ -112,4 +116,6 @@ export interface Plan {
   readonly notApplicable: readonly { readonly host: string; readonly resource: ResourceId; readonly reason: string }[];
   /** What others have made beside ours; absent when there is nothing. */
   readonly leftAlone?: readonly { readonly resource: ResourceId; readonly what: string }[];
+  /** What a later run has to finish; absent when there is nothing. */
+  readonly pending?: readonly { readonly host: string; readonly resource: ResourceId; readonly reason: string }[];
 }

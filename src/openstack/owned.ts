@@ -112,6 +112,22 @@ export async function detachVolume(
   await session.request('compute', { method: 'DELETE', path, signal });
 }
 
+/** With the objects of its listing's first page. A Swift account is named after its project, and a session has only its own. */
+export async function removeContainer(
+  session: Session,
+  { name, owner, signal }: Checked & { readonly name: string },
+): Promise<void> {
+  if (owner.project !== session.projectId)
+    throw new Error(`refusing to remove container ${name}: it belongs to project ${session.projectId}`);
+  const path = pathOf(name);
+  const objects = await session.request<readonly { readonly name: string }[]>('object', { path, signal });
+  for (const object of objects) {
+    // oxlint-disable-next-line no-await-in-loop
+    await session.request('object', { method: 'DELETE', path: pathOf(name, object.name), signal });
+  }
+  await session.request('object', { method: 'DELETE', path, signal });
+}
+
 /** What has neither an owner field nor a place for a mark, and holds no data. */
 type Setting =
   | {

@@ -37,6 +37,7 @@ const TYPES = {
   image: ['image'],
   volume: ['volumev3', 'block-storage'],
   orchestration: ['orchestration'],
+  object: ['object-store'],
 } as const;
 
 export type Service = keyof typeof TYPES;
@@ -209,6 +210,8 @@ function rootOf(service: Service, url: string, projectId: string): string {
     placement: '',
   };
   const suffix = wanted[service];
+  // Swift's ends in the project's account, `AUTH_<id>`.
+  if (service === 'object') return url;
   if (suffix !== undefined) return /\/v[\d.]+(\/|$)/.test(url) ? url : `${url}${suffix}`;
   return url.endsWith(`/${projectId}`) ? url : `${url}/${projectId}`;
 }

@@ -26,6 +26,8 @@ export async function applyPhase(
 ): Promise<{ readonly planned: PlannedCluster; readonly outcome: ApplyOutcome }> {
   const first = await planCluster(run.engine, run.desired, connections);
   run.engine.emit(planReady(first.plan));
+  for (const { host, resource, reason } of first.plan.pending ?? [])
+    run.engine.emit({ event: 'warning', message: `${host} ${resource}: ${reason}` });
   if (first.plan.changes.length > 0) {
     await requireRemovedHostsEmpty({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
     await requireSafeLdapChange({ ...run.engine, ...run.context, sessions: connections.sessions }, first);

@@ -119,6 +119,11 @@ function notes(plan: Plan, style: Style): readonly string[] {
     lines.push('', style.bold('Made by hand, left alone'));
     for (const { resource, what } of plan.leftAlone) lines.push(style.dim(`  · ${resource}: ${printable(what)}`));
   }
+  if (plan.pending !== undefined) {
+    lines.push('', style.bold('Pending'));
+    for (const { host, resource, reason } of plan.pending)
+      lines.push(style.yellow(`  ! ${host} ${resource}: ${printable(reason)}`));
+  }
   if (plan.unread.length > 0) {
     lines.push('', style.bold('Not read'));
     for (const { host, reason } of plan.unread) lines.push(style.yellow(`  ! ${host}: ${printable(reason)}`));

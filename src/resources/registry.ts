@@ -3,6 +3,7 @@ import type { ResourceKind } from '../model/resource.ts';
 import { cephDisksKind } from './ceph-disks.ts';
 import { cephOsdKind } from './ceph-osd.ts';
 import { cephKind } from './ceph.ts';
+import { delegatedKind } from './delegated.ts';
 import { fileKind } from './file-kind.ts';
 import { hostnameKind } from './hostname.ts';
 import { keyRepositoryKind } from './key-repository.ts';
@@ -27,6 +28,7 @@ const KINDS = [
   cephKind as AnyKind,
   cephDisksKind as AnyKind,
   cephOsdKind as AnyKind,
+  delegatedKind as AnyKind,
   fileKind as AnyKind,
   hostnameKind as AnyKind,
   keyRepositoryKind as AnyKind,

@@ -26,7 +26,8 @@ export interface ServicesInput {
 export function resolveServices(input: ServicesInput): Cluster['services'] {
   const { spec, preset, hosts, tuning, defaults, planned } = input;
   const forHosts = SERVICE_NAMES.filter(isOnEveryHost).map((name) => [name, optionsOf(spec, name)] as const);
-  const waits = (name: ServiceName): boolean => waitsForCompute(spec, hosts, name) || waitsForStore(spec, preset, name);
+  const waits = (name: ServiceName): boolean =>
+    waitsForCompute(spec, hosts, name) || waitsForStore(spec, preset, name) || waitsForDisks(spec, name);
   const elsewhere = (name: ServiceName): boolean => name === 'ceph' && 'existing' in optionsOf(spec, name);
   const placed = wantedServices(spec, preset)
     .filter((name) => planned === true || (isDeployable(name) && !waits(name)))
@@ -104,6 +105,11 @@ export function waitsForStore(spec: ClusterSpec, preset: Preset, name: ServiceNa
   if ('share' in optionsOf(spec, 'drbd')) return false;
   const ceph = own(spec.services, 'ceph');
   return ceph === undefined ? !servicesOf(preset).includes('ceph') : ceph === false;
+}
+
+/** Swift is left out until the spec names its disks. */
+function waitsForDisks(spec: ClusterSpec, name: ServiceName): boolean {
+  return name === 'swift' && !('devices' in optionsOf(spec, name));
 }
 
 /** Hosts with the first of the roles that any host has. */

@@ -5,6 +5,7 @@ import { BMC_PORTS, hostsWithRole } from '../model/cluster.ts';
 import type { Bmc, Cluster, FileOverrides, Host, OptionValue, TwinDifference } from '../model/cluster.ts';
 import { nfsExport } from '../model/mirror-share.ts';
 import { foreignNfsUsers } from '../model/nfs.ts';
+import { diskName, isBlockDevice, swiftOptions, withPaths } from '../model/swift.ts';
 import { contains, nthAddress, overlaps } from './addresses.ts';
 import { own } from './lookup.ts';
 import { pathText } from './positions.ts';
@@ -29,7 +30,7 @@ export interface TwinnedCluster {
 }
 
 export function layTwinProfile(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
-  const steps = [layCeph, layNfs, layLdap, layServices, layTunnels, layConfig, layAccess, layHosts];
+  const steps = [layCeph, layNfs, laySwift, layLdap, layServices, layTunnels, layConfig, layAccess, layHosts];
   let current: TwinnedCluster = { cluster, differences: [] };
   for (const step of steps) {
     const next = step(current.cluster, settings);
@@ -64,6 +65,16 @@ function layNfs(cluster: Cluster, { nfsServer }: TwinSettings): TwinnedCluster {
     return changed(`services.${service}.server`, values, 'twins cannot reach it: one more twin stands in for it');
   });
   return { cluster: { ...cluster, services }, differences };
+}
+
+/** A directory of the same name stands in for each disk, so that the rings are those of the real cluster. */
+function laySwift(cluster: Cluster): TwinnedCluster {
+  const options = swiftOptions(cluster);
+  const twin = withPaths(options, (path) => (isBlockDevice(path) ? `/var/lib/swift-disks/${diskName(path)}` : path));
+  const values = { real: options.devices, twin: twin.devices };
+  const differences = changed('services.swift.devices', values, 'a container has no disks of its own');
+  if (differences.length === 0) return { cluster, differences };
+  return { cluster: { ...cluster, services: { ...cluster.services, swift: { ...twin } } }, differences };
 }
 
 /** The settings stay, so the twins rehearse a cloud whose directory is down. */

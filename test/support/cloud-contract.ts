@@ -29,7 +29,13 @@ export async function checkCloudContract(cloud: ContractCloud): Promise<readonly
     clause().catch((error: unknown) => broken.push(`${text}: ${String(error)}`));
   const cleanUp = async (): Promise<void> =>
     assert.deepEqual(
-      await sweep({ ...cloud, clock: systemClock, which: (each) => each === run, deadlineMs: 300_000 }),
+      await sweep({
+        ...cloud,
+        clock: systemClock,
+        hasSwift: false,
+        which: (each) => each === run,
+        deadlineMs: 300_000,
+      }),
       [],
     );
   let parties: Parties;

@@ -8,6 +8,6 @@ export default component({
   title: 'Package sources',
   roles: ['control', 'network', 'compute', 'storage', 'balancer', 'database', 'messaging', 'arbiter'],
   after: ['resolver'],
-  steps: [{ on: 'each', resources: (ctx) => [...aptSources(ctx.cluster.apt), ...updateGuards()] }],
+  steps: [{ on: 'each', resources: (ctx) => [...aptSources(ctx.cluster.apt), ...updateGuards(ctx.cluster)] }],
   failure: () => ({ needs: { kind: 'at-least', count: 0 }, interruption: {} }),
 });

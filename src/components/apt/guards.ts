@@ -1,6 +1,8 @@
 // Debian must not restart a quorum by itself (decision 8): cluster packages are kept out of unattended
 // upgrades, and needrestart only lists. Manuals: apt.conf(5), needrestart(1).
+import type { Cluster } from '../../model/cluster.ts';
 import type { Resource } from '../../model/resource.ts';
+import { hasSwift } from '../../model/swift.ts';
 import { file } from '../../resources/file.ts';
 import { OPENSTACK_SERVICES } from '../../spec/services.ts';
 
@@ -24,13 +26,14 @@ const CLUSTER_PACKAGES = [
   'qemu-',
 ];
 
-export function updateGuards(): readonly Resource[] {
+export function updateGuards(cluster: Cluster): readonly Resource[] {
+  const guarded = [...CLUSTER_PACKAGES, ...(hasSwift(cluster) ? ['swift', 'python3-swift$'] : [])];
   return [
     file({
       path: '/etc/apt/apt.conf.d/60hastack-cluster-packages',
       content: `// Written by hastack: cluster packages are upgraded one host at a time, by hastack.
 Unattended-Upgrade::Package-Blacklist {
-${CLUSTER_PACKAGES.map((name) => `  "^${name}";\n`).join('')}};
+${guarded.map((name) => `  "^${name}";\n`).join('')}};
 Unattended-Upgrade::Automatic-Reboot "false";
 `,
     }),

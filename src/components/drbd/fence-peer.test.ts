@@ -140,7 +140,10 @@ it.each<readonly [string, Scenario, readonly unknown[]]>([
   ],
   [
     'continues when both have lost the witness',
-    { cibs: [cib(ONLINE)], stubs: { ping: 'exit 1', attrd_updater: peerAttributes({ link: 'echo 0', score: 'echo 1000' }) } },
+    {
+      cibs: [cib(ONLINE)],
+      stubs: { ping: 'exit 1', attrd_updater: peerAttributes({ link: 'echo 0', score: 'echo 1000' }) },
+    },
     [CREATE, 4],
   ],
   ...['exit 105', 'echo', 'echo 10'].map((score): [string, Scenario, unknown[]] => [

@@ -39,6 +39,7 @@ export default component({
     'keepalived',
     // Nova waits for Placement. Naming it here would reorder components, and with them rendered files.
     ...OPENSTACK_SERVICES.map(({ name }) => name).filter((name) => name !== 'placement'),
+    'swift',
     'instance-ha',
   ],
   startedBy: 'host',

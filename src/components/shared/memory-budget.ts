@@ -6,6 +6,7 @@ import type { Cluster, Host } from '../../model/cluster.ts';
 import { bufferPoolMiB, memcachedMiB } from '../../model/host-memory.ts';
 import type { MemoryBudget } from '../../model/host-memory.ts';
 import { computeOption, hostOption, optionMiB } from '../../model/host-option.ts';
+import { swiftStorageHosts } from '../../model/swift.ts';
 import { monitorHosts } from '../ceph/layout.ts';
 import { workersOf } from '../oslo/accounts.ts';
 
@@ -29,7 +30,10 @@ const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWo
   cinder: { fixed: 640, perWorker: 192 },
   heat: { fixed: 128, perWorker: 384 },
   horizon: { fixed: 0, perWorker: 192 },
+  swift: { fixed: 64, perWorker: 128 },
 };
+/** Swift's storage servers and their daemons. */
+const SWIFT_STORAGE = { fixed: 768, perWorker: 192 };
 const CEPH_MONITOR_AND_MANAGER = 2048;
 const OSD_TARGET = 4096;
 /** osd_memory_target is no hard limit: an OSD exceeds it during recovery. */
@@ -43,6 +47,9 @@ export function memoryBudget(cluster: Cluster, { name, roles }: Host): MemoryBud
       .filter((service) => serviceHosts(cluster, service).includes(name))
       .map((service) => serviceMiB(cluster, name, service)),
     monitorHosts(cluster).includes(name) ? CEPH_MONITOR_AND_MANAGER : 0,
+    swiftStorageHosts(cluster).includes(name)
+      ? SWIFT_STORAGE.fixed + SWIFT_STORAGE.perWorker * workersOf(cluster, 'swift')
+      : 0,
   ];
   const target = (section: string): number | undefined =>
     optionMiB(hostOption(cluster, name, ['ceph.conf', section, 'osd_memory_target']));

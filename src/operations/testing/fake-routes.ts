@@ -4,6 +4,7 @@ import { ALL_SERVICES, insert, Refusal, table } from './fake-state.ts';
 import { adminOnly, ID, kind, listed, mayAdminister, one, project, rows } from './fake-table.ts';
 import { OTHER_ROUTES } from './fake-other-routes.ts';
 import { STORAGE_ROUTES } from './fake-storage-routes.ts';
+import { SWIFT_ROUTES } from './fake-swift-routes.ts';
 import type { Answer, Asked, CloudState, Handler, Row } from './fake-state.ts';
 
 /** How often an instance is looked at before it is there, and before it is gone. */
@@ -38,6 +39,7 @@ function catalogue(state: CloudState, into: Row) {
     image: '/image',
     volumev3: '/volume/v3',
     orchestration: `/orchestration/v1/${into.id}`,
+    'object-store': `/object/v1/AUTH_${into.id}`,
   };
   return ALL_SERVICES.filter((type) => state.services.has(type)).map((type) => ({
     type,
@@ -288,6 +290,7 @@ export const ROUTES: readonly (readonly [string, Handler])[] = [
 
   ...OTHER_ROUTES,
   ...STORAGE_ROUTES,
+  ...SWIFT_ROUTES,
   ['GET /dashboard/', () => ({ status: 302, headers: { location: '/dashboard/auth/login/?next=/dashboard/' } })],
   [
     'GET /dashboard/auth/login/',

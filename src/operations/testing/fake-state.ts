@@ -49,7 +49,15 @@ export class Refusal extends Error {
   }
 }
 
-export const ALL_SERVICES = ['identity', 'compute', 'network', 'image', 'volumev3', 'orchestration'] as const;
+export const ALL_SERVICES = [
+  'identity',
+  'compute',
+  'network',
+  'image',
+  'volumev3',
+  'orchestration',
+  'object-store',
+] as const;
 
 export function table(state: CloudState, name: string): Map<string, Row> {
   const found = state.tables.get(name) ?? new Map<string, Row>();

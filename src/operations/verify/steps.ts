@@ -7,6 +7,7 @@ import { imageStep } from './steps/image.ts';
 import { flavorStep, instancesStep, keyStep } from './steps/instances.ts';
 import { migrationStep } from './steps/migration.ts';
 import { networkStep, routerStep, securityGroupStep } from './steps/networks.ts';
+import { objectStep } from './steps/object.ts';
 import { betweenStep, floatingAddressStep, outsideStep, outwardStep } from './steps/reach.ts';
 import { resizeStep } from './steps/resize.ts';
 import { snapshotStep } from './steps/snapshot.ts';
@@ -36,5 +37,6 @@ export const VERIFY_STEPS: readonly VerifyStep[] = [
   snapshotStep,
   resizeStep,
   stackStep,
+  objectStep,
   dashboardStep,
 ];

@@ -9,6 +9,7 @@ import {
   assertDetachable,
   assertOwned,
   detachRouterPort,
+  removeContainer,
   removeOwned,
   removeSetting,
   whyNotOwned,
@@ -16,6 +17,7 @@ import {
 import type { Owner, Target } from '../../openstack/owned.ts';
 import { listAll } from '../../openstack/pages.ts';
 import type { Service, Session } from '../../openstack/session.ts';
+import { runOfName } from './names.ts';
 import { COMPUTE_VERSION } from './steps/instances.ts';
 
 export interface Item {
@@ -67,6 +69,18 @@ export const PROJECT_KINDS: readonly Kind[] = [
   },
   { ...projectKind('image'), list: listImages },
 ];
+
+/** Only those that a verification made. Not among PROJECT_KINDS: no plan can show a project's objects before they go. */
+export const CONTAINERS: Kind = {
+  name: 'container',
+  service: 'object',
+  list: async ({ session, signal }) =>
+    (await session.request<readonly { readonly name: string }[]>('object', { path: '?format=json', signal }))
+      .filter(({ name }) => runOfName(name) !== undefined)
+      .map(({ name }) => ({ id: name, name })),
+  remove: async ({ session, projectId, signal }, { name }) =>
+    removeContainer(session, { name, owner: { project: projectId }, signal }),
+};
 
 export const CLOUD_KINDS: readonly Kind[] = [
   cloudKind('flavor', 'is_public=None', ({ name }) => ({ adminName: name })),

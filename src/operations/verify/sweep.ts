@@ -14,13 +14,15 @@ import { createCleanupUser, removeCleanupUser } from './cleanup-user.ts';
 import { errorText } from './error-text.ts';
 import { PROJECT_DESCRIPTION, runOfName } from './names.ts';
 import { grant } from './steps/account.ts';
-import { CLOUD_KINDS, listKind, PROJECT_KINDS, STACKS } from './sweep-kinds.ts';
+import { CLOUD_KINDS, CONTAINERS, listKind, PROJECT_KINDS, STACKS } from './sweep-kinds.ts';
 import type { Item, Kind, Where } from './sweep-kinds.ts';
 
 export interface SweepOptions {
   readonly client: HttpClient;
   readonly clock: Clock;
   readonly admin: Login;
+  /** The spec has Swift. An object store that is only in the catalogue is somebody else's, and is not asked. */
+  readonly hasSwift: boolean;
   /** Whose things go. */
   readonly which: (runId: string) => boolean;
   readonly deadlineMs: number;
@@ -92,7 +94,11 @@ async function removeProject(
   const session =
     sessions.get(project.id) ?? (await enterProject({ client, login, admin, project: project.id, signal }));
   sessions.set(project.id, session);
-  const found = await emptyProject({ admin, session, projectId: project.id, signal });
+  const where = { admin, session, projectId: project.id, signal };
+  const found = [
+    ...(await emptyProject(where)),
+    ...(options.hasSwift ? await findAll({ kind: CONTAINERS, ours: () => true, remove: true }, where) : []),
+  ];
   if (found.length > 0) return found;
   // Its temporary user goes first: should the project stay, the next pass enters it again.
   sessions.delete(project.id);

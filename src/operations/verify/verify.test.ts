@@ -116,8 +116,18 @@ describe('what is not there', () => {
     expect(cloud.left()).toEqual([]);
   });
 
+  it('is not swept, even if the catalogue has an object store of the operator', async () => {
+    const refused = () => ({ status: 403 });
+    const cloud = await cloudWith({ services: ['identity', 'object-store'], routes: [['GET /object/.*', refused]] });
+    const changed = { services: new Set(['keystone'] as const), image: undefined };
+    expect(failedSteps(await verifyFake(cloud, { changed, sweepMs: 60_000 }))).toEqual([]);
+    expect(cloud.left()).toEqual([]);
+  });
+
   it('is a failure when the spec says it is deployed', async () => {
-    const cloud = await cloudWith({ services: ['identity', 'compute', 'network', 'image', 'orchestration'] });
+    const cloud = await cloudWith({
+      services: ['identity', 'compute', 'network', 'image', 'orchestration', 'object-store'],
+    });
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toMatchObject([
       { name: 'volume', detail: 'the catalogue has no public endpoint of volumev3 or block-storage' },
@@ -227,7 +237,7 @@ describe('a run that does not reach its end', () => {
     const { runId, admin } = settingsFor(cloud);
     const clock = { ...fastClock, now: () => Date.UTC(2026, 0, 2, 3, 30) };
     const client = httpClient({ clock, connection: 'fresh' });
-    const options = { client, clock, admin, deadlineMs: 240_000, all: false };
+    const options = { client, clock, admin, hasSwift: true, deadlineMs: 240_000, all: false };
     expect(await removeLeftovers({ ...options, died: undefined })).toMatchObject({ removed: [], leftAlone: [runId] });
     expect(cloud.left().length).toBeGreaterThan(10);
     const later = { ...clock, now: () => Date.UTC(2026, 0, 2, 4, 5) };
@@ -247,7 +257,15 @@ describe('a run that does not reach its end', () => {
     await cloud.close();
     const { admin } = settingsFor(cloud);
     const client = httpClient({ clock: fastClock, connection: 'fresh' });
-    const looking = removeLeftovers({ client, clock: fastClock, admin, deadlineMs: 1000, all: false, died: undefined });
+    const looking = removeLeftovers({
+      client,
+      clock: fastClock,
+      admin,
+      hasSwift: true,
+      deadlineMs: 1000,
+      all: false,
+      died: undefined,
+    });
     await expect(looking).rejects.toMatchObject({ code: 'unreachable', message: expect.stringContaining('refused') });
   });
 });

@@ -3,6 +3,7 @@
 import type { Cluster, NetworkUse, Role } from '../../model/cluster.ts';
 import { hostNamed, hostsWithRole } from '../../model/cluster.ts';
 import { shareAddress } from '../../model/mirror-share.ts';
+import { swiftHosts } from '../../model/swift.ts';
 import { volumeStore } from '../../model/volume-store.ts';
 import { own } from '../lookup.ts';
 import type { Hit } from './rule.ts';
@@ -20,6 +21,7 @@ const NEEDS: Readonly<Record<string, readonly NetworkUse[]>> = {
   drbd: ['replication'],
   qdevice: ['internal'],
   exporters: ['internal'],
+  swift: ['internal'],
 };
 
 /** Without a network of their own copies go where replication goes. */
@@ -82,6 +84,7 @@ function agentNeeds(cluster: Cluster): readonly Need[] {
     ...needs(cephClients, 'storage', 'the Ceph client'),
     ...needs([...nfsServers, ...nfsClients], 'storage', 'the NFS share'),
     ...needs(volumeStore(cluster) === 'lvm' ? cinder : [], 'storage', 'the iSCSI target'),
+    ...needs(swiftHosts(cluster), 'storage', 'Swift'),
   ];
 }
 

@@ -48,6 +48,7 @@ import shareOutsideNetwork from './share-outside-network.ts';
 import sharedInterface from './shared-interface.ts';
 import singleFailureDomain from './single-failure-domain.ts';
 import standbyWithoutMirror from './standby-without-mirror.ts';
+import swiftStorage from './swift-storage.ts';
 import unknownConfigFile from './unknown-config-file.ts';
 import unknownFailure from './unknown-failure.ts';
 import unknownReference from './unknown-reference.ts';
@@ -110,6 +111,7 @@ export const SPEC_RULES = [
   sharedInterface,
   singleFailureDomain,
   standbyWithoutMirror,
+  swiftStorage,
   unknownConfigFile,
   unknownFailure,
   unknownReference,
@@ -173,6 +175,7 @@ export type SpecRuleFile =
   | 'shared-interface'
   | 'single-failure-domain'
   | 'standby-without-mirror'
+  | 'swift-storage'
   | 'unknown-config-file'
   | 'unknown-failure'
   | 'unknown-reference'

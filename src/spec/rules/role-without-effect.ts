@@ -1,6 +1,7 @@
 // A role that nothing of the cluster follows: whoever gave it to a host expects something there.
 import { listed } from '../../lib/text.ts';
 import type { Role } from '../../model/cluster.ts';
+import { swiftStorageHosts } from '../../model/swift.ts';
 import { ENOUGH, moreMembers } from '../../lib/more-members.ts';
 import { own } from '../lookup.ts';
 import type { ServiceName } from '../services.ts';
@@ -35,7 +36,11 @@ function judge(input: RuleInput, role: (typeof ROLES)[number]): readonly Hit[] {
   const service = role === 'arbiter' || role === 'deploy' ? undefined : SERVED_BY[role];
   const members = service === undefined ? undefined : membersOf(cluster, service);
   const also = ALSO[role];
-  const busy = [...(members ?? []), ...((also && membersOf(cluster, also)) ?? [])];
+  const busy = [
+    ...(members ?? []),
+    ...((also && membersOf(cluster, also)) ?? []),
+    ...(role === 'storage' ? swiftStorageHosts(cluster) : []),
+  ];
   const without = idle.filter((name) => !busy.includes(name));
   const [first] = without;
   if (first === undefined) return [];

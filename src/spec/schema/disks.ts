@@ -6,7 +6,7 @@ import type { DiskRule, SizeRange } from '../../model/disks.ts';
 import { withoutUndefined } from '../lookup.ts';
 import * as value from './values.ts';
 
-const path = z
+export const path = z
   .string()
   .regex(/^\/[A-Za-z0-9][A-Za-z0-9_./:+-]*$/)
   .meta({ title: 'an absolute path', examples: ['/dev/disk/by-id/wwn-0x5000c500a1b2c3d4'] });

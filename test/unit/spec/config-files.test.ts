@@ -29,7 +29,8 @@ function overridable(): ReadonlySet<string> {
   const pacemaker = { pacemaker: { hosts: services['galera']?.['hosts'] } };
   const pair = { drbd: { hosts: ['ctl1', 'ctl2'] }, mariadb: { hosts: ['ctl1', 'ctl2'] }, ...pacemaker };
   const monitored = { galera: controllers, exporters: controllers, monitoring: {} };
-  for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, pair, monitored]) {
+  const swift = { swift: { ...controllers, devices: ['/dev/sdb'] } };
+  for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, pair, monitored, swift]) {
     const cluster = cloudCluster({ overrides: { all, hosts: {} }, services: { ...services, ...options } });
     const deployed = clusterComponents(cluster, COMPONENTS);
     desiredState(cluster, deployed, fakeIdentity(cluster, deployed));

@@ -88,10 +88,10 @@ const SERVICES: readonly RuleCase[] = [
   {
     rule: 'not-deployable',
     why: 'a service',
-    edits: [['  keystone: {', '  swift: true\n  keystone: {']],
-    line: 'swift:',
-    says: /Swift/,
-    follow: [['swift: true', 'swift: false']],
+    edits: [['  keystone: {', '  octavia: true\n  keystone: {']],
+    line: 'octavia:',
+    says: /Octavia/,
+    follow: [['octavia: true', 'octavia: false']],
   },
   {
     rule: 'not-deployable',
