@@ -19,7 +19,17 @@ const labs = mkdtempSync('/var/tmp/hastack-test-');
 const bin = (name) => join('node_modules', '.bin', name);
 
 const TWINS = Object.entries(JSON.parse(readFileSync('test/real/specs/twins.json', 'utf8')));
-const QUICK = ['install', 'lab', 'lab-yielding', 'openssh', 'way-in', 'alert-rules', 'firing-alerts', 'console-page'];
+const QUICK = [
+  'install',
+  'lab',
+  'lab-uptime',
+  'lab-yielding',
+  'openssh',
+  'way-in',
+  'alert-rules',
+  'firing-alerts',
+  'console-page',
+];
 const CLOUDS = ['small-cloud', 'three-servers', ...TWINS.flatMap(([, { tests }]) => tests)];
 const OTHERS = readdirSync('test/real')
   .flatMap((file) => /^(.+)\.test\.ts$/.exec(file)?.[1] ?? [])

@@ -176,19 +176,6 @@ describe('a lab of three hosts', () => {
   );
 
   it(
-    'starts the uptime again after a power cut, for services and the console',
-    async () => {
-      const cutAt = systemClock.monotonic();
-      await power(lab, 'ctl2', 'reset');
-      const { stdout } = await consoleRun(lab, 'ctl2', 'cat /proc/uptime; systemd-run --quiet --pipe cat /proc/uptime');
-      const uptimes = stdout.match(/^[\d.]+/gm)?.map(Number) ?? [];
-      expect(uptimes, stdout).toHaveLength(2);
-      expect(Math.max(...uptimes)).toBeLessThan((systemClock.monotonic() - cutAt) / 1000 + 1);
-    },
-    2 * MINUTES,
-  );
-
-  it(
     'cuts one network card and heals it, with the other one untouched',
     async () => {
       await cut(lab, { host: 'ctl2', network: 'data' });

@@ -16,13 +16,13 @@ const MOVED = /Reconnected to AMQP server on 10.10.10.1[12]/;
 const STOCK_PYTHON = 'env PYTHONPATH=/usr/lib/python3/dist-packages python3 -S';
 const log = async (name: string) => on('ctl1', `cat /run/${name}.log`);
 
-it.skipIf(TWINS === undefined)(
-  'a queued request survives an error of its queue',
+it.skipIf(TWINS === undefined).each(['consume', 'declare'])(
+  'a queued request survives an error of its queue in %s',
   { timeout: 10 * MINUTES },
-  async () => {
+  async (step) => {
     await installListener('rpc-consume-error.py');
-    expect(await on('ctl1', 'python3 /run/rpc-listener.py')).toContain('received');
-    expect(await on('ctl1', `${STOCK_PYTHON} /run/rpc-listener.py`)).toContain('lost');
+    expect(await on('ctl1', `python3 /run/rpc-listener.py ${step}`)).toContain('received');
+    expect(await on('ctl1', `${STOCK_PYTHON} /run/rpc-listener.py ${step}`)).toContain('lost');
   },
 );
 
