@@ -163,6 +163,7 @@ it('every kind is in the registry under its own name', () => {
     'ceph',
     'ceph-disks',
     'ceph-osd',
+    'delegated',
     'file',
     'hostname',
     'key-repository',
