@@ -5,6 +5,7 @@ import type { Resource } from '../model/resource.ts';
 import { cephDisks } from './ceph-disks.ts';
 import { cephOsd } from './ceph-osd.ts';
 import { cephPool, cephUser } from './ceph.ts';
+import { delegated } from './delegated.ts';
 import { file } from './file.ts';
 import { hostname } from './hostname.ts';
 import { keyRepository } from './key-repository.ts';
@@ -46,6 +47,12 @@ const examples: readonly Resource[] = [
   file({ path: '/etc/hosts', content: SECRET, guarded: true }),
   ovsBridge({ name: 'br-ex', datapath: 'system', ports: ['eno3'] }),
   runOnce({ name: 'x', stamp: "it's one", unless: 'true', script: `cat <<'E'\n${SECRET}\nE` }),
+  delegated('x:y', {
+    plan: `cat <<'E'\n${SECRET}\nE`,
+    apply: `cat <<'E'\n${SECRET}\nE`,
+    untilReadable: '',
+    timeout: 1,
+  }),
   hostname('ctl1'),
   databaseUser({ user: 'nova', hosts: ['%'], password: SECRET, requireTls: true, grants: [] }),
   rabbitUser({ admin, user: 'nova', password: SECRET, tags: [], permissions: {} }),
