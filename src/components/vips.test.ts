@@ -18,7 +18,12 @@ const DESK = {
 const ALONE = { ...DESK, name: 'alone', address: '10.10.1.29', routerId: 8, hosts: ['ctl1'] };
 const cluster = cloudCluster({
   vips: [...cloudCluster().vips, DESK, ALONE],
-  services: { ...cloudCluster().services, horizon: { vip: 'desk' }, keystone: { vip: 'desk' } },
+  services: {
+    ...cloudCluster().services,
+    horizon: { vip: 'desk' },
+    keystone: { vip: 'desk' },
+    swift: { devices: ['/dev/sdb'] },
+  },
 });
 const deployed = clusterComponents(cluster, COMPONENTS);
 const identity = fakeIdentity(cluster, deployed);

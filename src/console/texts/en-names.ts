@@ -16,6 +16,7 @@ export const EN_COMPONENTS: Readonly<Record<string, string>> = {
   neutron: 'Neutron (networking)',
   'ovn-central': 'OVN databases',
   cinder: 'Cinder (volumes)',
+  swift: 'Swift (objects)',
   heat: 'Heat (orchestration)',
   horizon: 'Horizon (dashboard)',
   'ceph-mon': 'Ceph monitors',
