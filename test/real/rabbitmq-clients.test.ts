@@ -21,8 +21,9 @@ it.skipIf(TWINS === undefined).each(['consume', 'declare'])(
   { timeout: 10 * MINUTES },
   async (step) => {
     await installListener('rpc-consume-error.py');
-    expect(await on('ctl1', `python3 /run/rpc-listener.py ${step}`)).toContain('received');
-    expect(await on('ctl1', `${STOCK_PYTHON} /run/rpc-listener.py ${step}`)).toContain('lost');
+    // oslo.messaging reads its process group's leader, which a console's command does not have in the twin.
+    expect(await on('ctl1', `setsid -w python3 /run/rpc-listener.py ${step}`)).toContain('received');
+    expect(await on('ctl1', `setsid -w ${STOCK_PYTHON} /run/rpc-listener.py ${step}`)).toContain('lost');
   },
 );
 

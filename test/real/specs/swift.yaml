@@ -5,7 +5,8 @@ release: epoxy
 networks:
   management: { cidr: 10.78.1.0/24, speed: 1G, interface: eno1 }
   data: { cidr: 10.78.10.0/24, speed: 10G, interface: bond0 }
-  external: { cidr: 203.0.113.0/24, zone: edge, interface: eno3, gateway: 203.0.113.1, floating: 203.0.113.100-203.0.113.199 }
+  external:
+    { cidr: 203.0.113.0/24, zone: edge, interface: eno3, gateway: 203.0.113.1, floating: 203.0.113.100-203.0.113.199 }
 vips:
   public: { network: management, address: 10.78.1.10 }
   internal: { network: data, address: 10.78.10.10 }
