@@ -1,5 +1,5 @@
-// Two guarantees of a DRBD pair: `maintenance` never takes down the only current replica, and an isolated primary acknowledges
-// no write that is later lost.
+// Guarantees of a DRBD pair: `maintenance` never takes down the only current replica, an isolated primary acknowledges no
+// write that is later lost, and fencing leaves no server off.
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { systemClock } from '../../src/lib/system-clock.ts';
 import type { Deployment } from './support/deployment.ts';
@@ -26,6 +26,11 @@ for number in itertools.count():
     os.fsync(records)
     print(number, file=acknowledged, flush=True)
     time.sleep(0.2)`;
+/** Fails where the agent times out on an overloaded server. */
+const AGENT_WITHOUT_METADATA = `#!/bin/sh
+input=$(cat)
+case $input in *action=metadata*) exit 1 ;; esac
+echo "$input" | /usr/sbin/fence_redfish.real`;
 
 let pair: Deployment;
 
@@ -38,6 +43,30 @@ afterAll(async () => expect(await pair.remove()).toEqual([]), 3 * MINUTES);
 
 const healthy = async () => until('the pair is healthy', 900, async () => (await redChecks(pair)).length === 0);
 const lines = async (host: string, path: string) => (await pair.on(host, `cat ${path}`)).trim().split('\n');
+
+it('powers on a server that Pacemaker switched off instead of rebooting it', LONG, async () => {
+  await healthy();
+  const [primary, standby] = [await primaryOf(pair), await standbyOf(pair)];
+  const agent = '/usr/sbin/fence_redfish';
+  await pair.on(standby, `mv ${agent} ${agent}.real; cat >${agent} <<'END'\n${AGENT_WITHOUT_METADATA}\nEND`);
+  await pair.on(standby, `chmod 755 ${agent} && systemctl restart pacemaker`, 600);
+  await healthy();
+  const log = async () => pair.on(standby, 'journalctl -b -u pacemaker -u hastack-finish-reboot');
+  const written = await whileWriting(pair, async () => {
+    await pair.on(primary, 'systemctl kill --signal=STOP corosync');
+    await until('Pacemaker fences', 180, async () => /Remapping 'reboot' action .* to 'off'/.test(await log()));
+    await until('the server is powered on', 180, async () => (await log()).includes(`${primary} is powered on`));
+    await pair.on(standby, `mv ${agent}.real ${agent}`);
+    await healthy();
+  });
+  await expectRows(pair, await primaryOf(pair), written);
+
+  await pair.on(primary, 'systemd-run --on-active=1 systemctl poweroff');
+  await systemClock.sleep(2 * MINUTES);
+  await expect(pair.on(primary, 'true', 10)).rejects.toThrow(primary);
+  await pair.change('power', 'on', primary);
+  await healthy();
+});
 
 it('reboots the primary only after a resync has finished', LONG, async () => {
   await healthy();

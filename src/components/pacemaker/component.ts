@@ -26,6 +26,7 @@ import { COROSYNC_CONF, COROSYNC_PORT, corosyncConf, linkUses } from './corosync
 import { resourceRecovery } from './failed-resources.ts';
 import { fenceMonitor, fenceMonitorHealth } from './fence-monitor.ts';
 import { fenceDevices, fencingDelay, isFenced, passwordScripts } from './fencing.ts';
+import { finishReboot } from './finish-reboot.ts';
 import { lateJoin } from './late-join.ts';
 import { leaveAlone, watchAgain } from './leave-alone.ts';
 import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
@@ -55,6 +56,7 @@ export default component({
     { on: 'each', resources: daemons },
     { on: 'each', resources: joined },
     { on: 'each', resources: fenceMonitor },
+    { on: 'each', resources: finishReboot },
     { on: 'one', resources: fencingFirst },
   ],
   manages: { told, leaveAlone, watchAgain, hostLeaves, hostReturns, nodeRecovery, nodeReplacement },

@@ -48,6 +48,10 @@ export function isFenced(ctx: ClusterContext): boolean {
   return ctx.members('pacemaker').every(({ name }) => fenced.has(name));
 }
 
+export function rebootsHosts(ctx: ClusterContext): boolean {
+  return isFenced(ctx) && fencedHosts(ctx).some(({ next }) => next === 'on');
+}
+
 export function passwordScript(host: string): string {
   return `${PASSWORDS}/${host}`;
 }

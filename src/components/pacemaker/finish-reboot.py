@@ -1,0 +1,125 @@
+#!/usr/bin/python3
+# Written by hastack; local changes are overwritten.
+"""Powers on a host that Pacemaker rebooted and left off.
+
+A reboot counts as successful once the host is off: the fence agents ignore a failed power-on, and pacemaker-fenced only
+powers off while it could not read an agent's metadata. A DRBD pair stays down if that host has the newest data.
+
+Runs on every member, and follows each reboot only until the host is seen running. A later shutdown is left alone.
+Sources: Pacemaker 3.0, fenced_commands.c (stonith_device_execute); fence-agents 4.16, fencing.py (fence_action)
+"""
+import subprocess
+import time
+from datetime import datetime
+from xml.etree import ElementTree
+from xml.etree.ElementTree import Element
+
+POLL_SECONDS = 10
+# After this, someone may be working on the server.
+GIVE_UP_SECONDS = 1800
+# A fenced host may still be listed as a member for Corosync's token and consensus timeouts.
+MEMBERSHIP_LAG_SECONDS = 30
+# Only a backstop: the agent has its device's timeouts.
+AGENT_SECONDS = 900
+STATUS_OFF = 2
+TRUE = ("true", "yes", "on", "y", "1")
+
+
+def log(message: str) -> None:
+    print(message, flush=True)
+
+
+def query(*argv: str) -> Element:
+    return ElementTree.fromstring(subprocess.run(argv, capture_output=True, text=True, timeout=60, check=True).stdout)
+
+
+def completed(event: Element) -> float:
+    """Pacemaker prints "2026-12-25 01:14:56.823877Z" or "2026-12-25 02:14:56.823877 +01:00"."""
+    return datetime.fromisoformat(event.attrib["completed"].replace(" ", "T", 1).replace(" ", "")).timestamp()
+
+
+def reboots() -> dict[str, float]:
+    """When each host was rebooted, if that is the last thing Pacemaker did to it and nothing is pending."""
+    events = list(query("stonith_admin", "--history", "*", "--verbose", "--output-as", "xml").iter("fence_event"))
+    pending = {each.get("target") for each in events if each.get("status") == "pending"}
+    succeeded = sorted((each for each in events if each.get("status") == "success"), key=completed)
+    last = {each.attrib["target"]: each for each in succeeded}
+    return {
+        host: completed(event)
+        for host, event in last.items()
+        if event.get("action") == "reboot" and event.get("delegate") != "a human" and host not in pending
+    }
+
+
+def values(parent: Element, path: str) -> dict[str, str]:
+    return {each.attrib["name"]: each.get("value", "") for each in parent.iterfind(f"{path}/nvpair")}
+
+
+def is_paused(cib: Element, host: str) -> bool:
+    cluster = values(cib, "configuration/crm_config/cluster_property_set")
+    node = values(cib, f"configuration/nodes/node[@uname='{host}']/instance_attributes")
+    return (
+        cluster.get("stonith-enabled", "true").lower() not in TRUE
+        or cluster.get("maintenance-mode", "").lower() in TRUE
+        or node.get("maintenance", "").lower() in TRUE
+    )
+
+
+def is_member(host: str) -> bool:
+    nodes = query("crm_node", "--list", "--output-as=xml").iter("node")
+    return any(each.get("name") == host and each.get("state") == "member" for each in nodes)
+
+
+def run_agent(device: Element, action: str) -> subprocess.CompletedProcess[str]:
+    parameters = {**values(device, "instance_attributes"), "action": action}
+    lines = "".join(f"{name}={value}\n" for name, value in parameters.items() if not name.startswith("pcmk_"))
+    return subprocess.run(
+        [device.attrib["type"]], input=lines, capture_output=True, text=True, timeout=AGENT_SECONDS, check=False
+    )
+
+
+def finish(host: str, rebooted: float) -> bool:
+    """Returns whether this reboot needs no further attention."""
+    if time.time() - rebooted > GIVE_UP_SECONDS:
+        log(f"{host} was not seen running after its reboot; power it on by hand")
+        return True
+    cib = query("cibadmin", "--query")
+    device = cib.find(f"configuration/resources/primitive[@id='fence-{host}'][@class='stonith']")
+    # Instance HA keeps a host off until its instances are evacuated.
+    if device is None or "pcmk_reboot_action" in values(device, "instance_attributes"):
+        return True
+    if time.time() - rebooted > MEMBERSHIP_LAG_SECONDS and is_member(host):
+        return True
+    status = run_agent(device, "status")
+    if status.returncode == 0:
+        return True
+    # A slow BMC leaves time for an operator's `stonith_admin --fence`, so the history is read again.
+    is_off = status.returncode == STATUS_OFF and "Status: OFF" in status.stdout
+    if not is_off or is_paused(cib, host) or reboots().get(host) != rebooted:
+        return False
+    log(f"{host} is still off after Pacemaker rebooted it; powering it on")
+    result = run_agent(device, "on")
+    log(f"{host} is powered on" if result.returncode == 0 else f"{host} did not power on: {result.stderr.strip()}")
+    return result.returncode == 0
+
+
+def main() -> None:
+    # Members share their history, and an earlier reboot may have been followed by a shutdown that this one missed.
+    started = time.time()
+    finished: dict[str, float] = {}
+    last_error = ""
+    while True:
+        try:
+            for host, rebooted in reboots().items():
+                if rebooted > finished.get(host, started) and finish(host, rebooted):
+                    finished[host] = rebooted
+            last_error = ""
+        except (OSError, subprocess.SubprocessError, ElementTree.ParseError) as error:
+            if str(error) != last_error:
+                log(f"waiting for Pacemaker: {error}")
+            last_error = str(error)
+        time.sleep(POLL_SECONDS)
+
+
+if __name__ == "__main__":
+    main()
