@@ -255,7 +255,7 @@ export interface Manager {
   readonly hostLeaves: (ctx: ClusterContext, host: string) => Script | undefined;
   readonly hostReturns: (ctx: ClusterContext, host: string) => Script | undefined;
   /** Of the hosts that it watches, which are more than those it runs on. Before those of all components. */
-  readonly nodeRecovery: (ctx: ClusterContext) => Recovery | undefined;
+  readonly nodeRecovery: (ctx: ClusterContext) => Recovery;
   readonly nodeReplacement: (ctx: ClusterContext, host: string) => Recovery | undefined;
 }
 

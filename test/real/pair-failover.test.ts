@@ -26,11 +26,17 @@ for number in itertools.count():
     os.fsync(records)
     print(number, file=acknowledged, flush=True)
     time.sleep(0.2)`;
+const AGENT = '/usr/sbin/fence_redfish';
 /** Fails where the agent times out on an overloaded server. */
 const AGENT_WITHOUT_METADATA = `#!/bin/sh
 input=$(cat)
 case $input in *action=metadata*) exit 1 ;; esac
-echo "$input" | /usr/sbin/fence_redfish.real`;
+echo "$input" | ${AGENT}.real`;
+/** Like a BMC that drops every power-on. */
+const AGENT_WITHOUT_POWER_ON = `#!/bin/sh
+input=$(cat)
+case $input in *action=on*) exit 1 ;; esac
+echo "$input" | sed s/action=reboot/action=off/ | ${AGENT}.real`;
 
 let pair: Deployment;
 
@@ -42,21 +48,22 @@ beforeAll(async () => {
 afterAll(async () => expect(await pair.remove()).toEqual([]), 3 * MINUTES);
 
 const healthy = async () => until('the pair is healthy', 900, async () => (await redChecks(pair)).length === 0);
+const wrapAgent = async (host: string, wrapper: string) =>
+  pair.on(host, `mv ${AGENT} ${AGENT}.real && cat >${AGENT} <<'END' && chmod 755 ${AGENT}\n${wrapper}\nEND`);
 const lines = async (host: string, path: string) => (await pair.on(host, `cat ${path}`)).trim().split('\n');
 
 it('powers on a server that Pacemaker switched off instead of rebooting it', LONG, async () => {
   await healthy();
   const [primary, standby] = [await primaryOf(pair), await standbyOf(pair)];
-  const agent = '/usr/sbin/fence_redfish';
-  await pair.on(standby, `mv ${agent} ${agent}.real; cat >${agent} <<'END'\n${AGENT_WITHOUT_METADATA}\nEND`);
-  await pair.on(standby, `chmod 755 ${agent} && systemctl restart pacemaker`, 600);
+  await wrapAgent(standby, AGENT_WITHOUT_METADATA);
+  await pair.on(standby, 'systemctl restart pacemaker', 600);
   await healthy();
   const log = async () => pair.on(standby, 'journalctl -b -u pacemaker -u hastack-finish-reboot');
   const written = await whileWriting(pair, async () => {
     await pair.on(primary, 'systemctl kill --signal=STOP corosync');
     await until('Pacemaker fences', 180, async () => /Remapping 'reboot' action .* to 'off'/.test(await log()));
     await until('the server is powered on', 180, async () => (await log()).includes(`${primary} is powered on`));
-    await pair.on(standby, `mv ${agent}.real ${agent}`);
+    await pair.on(standby, `mv ${AGENT}.real ${AGENT}`);
     await healthy();
   });
   await expectRows(pair, await primaryOf(pair), written);
@@ -65,6 +72,20 @@ it('powers on a server that Pacemaker switched off instead of rebooting it', LON
   await systemClock.sleep(2 * MINUTES);
   await expect(pair.on(primary, 'true', 10)).rejects.toThrow(primary);
   await pair.change('power', 'on', primary);
+  await healthy();
+});
+
+it('leaves such a server off after recover --without', LONG, async () => {
+  const [primary, standby] = [await primaryOf(pair), await standbyOf(pair)];
+  await wrapAgent(primary, AGENT_WITHOUT_POWER_ON);
+  await pair.on(standby, 'systemctl kill --signal=STOP corosync');
+  const log = async () => pair.on(primary, 'journalctl -b -u hastack-finish-reboot');
+  await until('the power-on fails', 240, async () => (await log()).includes(`${standby} did not power on`));
+  await pair.recover('--without', standby);
+  await pair.on(primary, `mv ${AGENT}.real ${AGENT}`);
+  await systemClock.sleep(1 * MINUTES);
+  await expect(pair.on(standby, 'true', 10)).rejects.toThrow(standby);
+  await pair.change('power', 'on', standby);
   await healthy();
 });
 

@@ -37,9 +37,13 @@ function fencedHosts(ctx: ClusterContext): readonly Fenced[] {
   const known = new Set(members.map(({ host }) => host.name));
   return [...members, ...computes.filter(({ host }) => !known.has(host.name))].flatMap(({ host, isMember }) => {
     const password = ctx.boardPassword(host.name);
-    const next = 'instance-ha' in ctx.cluster.services && host.roles.includes('compute') ? 'off' : 'on';
+    const next = staysOff(ctx.cluster, host) ? 'off' : 'on';
     return host.bmc === undefined || password === undefined ? [] : [{ host, bmc: host.bmc, password, next, isMember }];
   });
+}
+
+export function staysOff({ services }: Cluster, host: Host): boolean {
+  return 'instance-ha' in services && host.roles.includes('compute');
 }
 
 /** Without fencing for all members there is none: a lost one that cannot be fenced would stop everything. */

@@ -19,8 +19,8 @@ POLL_SECONDS = 10
 GIVE_UP_SECONDS = 1800
 # A fenced host may still be listed as a member for Corosync's token and consensus timeouts.
 MEMBERSHIP_LAG_SECONDS = 30
-# Only a backstop: the agent has its device's timeouts.
-AGENT_SECONDS = 900
+# fence_redfish waits for an answer forever. A power-on that is cut short is checked again in the next pass.
+AGENT_SECONDS = 60
 STATUS_OFF = 2
 TRUE = ("true", "yes", "on", "y", "1")
 
@@ -55,7 +55,8 @@ def values(parent: Element, path: str) -> dict[str, str]:
     return {each.attrib["name"]: each.get("value", "") for each in parent.iterfind(f"{path}/nvpair")}
 
 
-def is_paused(cib: Element, host: str) -> bool:
+def is_paused(host: str) -> bool:
+    cib = query("cibadmin", "--query")
     cluster = values(cib, "configuration/crm_config/cluster_property_set")
     node = values(cib, f"configuration/nodes/node[@uname='{host}']/instance_attributes")
     return (
@@ -71,11 +72,14 @@ def is_member(host: str) -> bool:
 
 
 def run_agent(device: Element, action: str) -> subprocess.CompletedProcess[str]:
-    parameters = {**values(device, "instance_attributes"), "action": action}
+    # The main loop retries instead, with all of its checks.
+    parameters = {**values(device, "instance_attributes"), "retry_on": "0", "action": action}
     lines = "".join(f"{name}={value}\n" for name, value in parameters.items() if not name.startswith("pcmk_"))
-    return subprocess.run(
-        [device.attrib["type"]], input=lines, capture_output=True, text=True, timeout=AGENT_SECONDS, check=False
-    )
+    agent = [device.attrib["type"]]
+    try:
+        return subprocess.run(agent, input=lines, capture_output=True, text=True, timeout=AGENT_SECONDS, check=False)
+    except subprocess.TimeoutExpired:
+        return subprocess.CompletedProcess(agent, 1, "", f"no result in {AGENT_SECONDS} s")
 
 
 def finish(host: str, rebooted: float) -> bool:
@@ -95,7 +99,7 @@ def finish(host: str, rebooted: float) -> bool:
         return True
     # A slow BMC leaves time for an operator's `stonith_admin --fence`, so the history is read again.
     is_off = status.returncode == STATUS_OFF and "Status: OFF" in status.stdout
-    if not is_off or is_paused(cib, host) or reboots().get(host) != rebooted:
+    if not is_off or is_paused(host) or reboots().get(host) != rebooted:
         return False
     log(f"{host} is still off after Pacemaker rebooted it; powering it on")
     result = run_agent(device, "on")
@@ -104,11 +108,13 @@ def finish(host: str, rebooted: float) -> bool:
 
 
 def main() -> None:
-    # Members share their history, and an earlier reboot may have been followed by a shutdown that this one missed.
-    started = time.time()
+    began = time.monotonic()
     finished: dict[str, float] = {}
     last_error = ""
     while True:
+        # Members share their history, and an earlier reboot may have been followed by a shutdown that this one missed.
+        # Chrony may have stepped the clock since the start.
+        started = time.time() - (time.monotonic() - began)
         try:
             for host, rebooted in reboots().items():
                 if rebooted > finished.get(host, started) and finish(host, rebooted):

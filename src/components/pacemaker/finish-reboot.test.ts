@@ -18,6 +18,8 @@ it.each<[string, readonly object[], readonly number[]]>([
   ['once, and leaves a later shutdown alone', [LEFT_OFF, SHUT_DOWN], [1]],
   ['after each reboot', [LEFT_OFF, LEFT_OFF], [1, 2]],
   ['when its BMC answers again', [{ ...LEFT_OFF, deadBmc: true }, LATER], [2]],
+  ['when its BMC no longer hangs', [{ ...LEFT_OFF, hungBmc: true }, LATER], [2]],
+  ['after the clock was set back', [{ ...LEFT_OFF, clockStep: -3600 }], [1]],
   ['again if the BMC drops the request', [{ ...LEFT_OFF, seconds: 10, dropsRequests: true }, LATER], [1, 2]],
   ['when Pacemaker answers again', [{ ...LEFT_OFF, noPacemaker: true }, LATER], [2]],
   ['while Corosync still lists it', [{ ...LEFT_OFF, seconds: 10, member: true }], [1]],

@@ -12,6 +12,7 @@ import { hasMirror } from '../shared/mirror.ts';
 import { ASK_CLUSTER, UNCLEAN_ATTRIBUTE, stateOf } from './cluster-state.ts';
 import { anyMember, readNodes, spokesman } from './evidence.ts';
 import type { NodeEvidence, NodeView } from './evidence.ts';
+import { staysOff } from './fencing.ts';
 
 /** A cluster that starts waits 20 s for members that are on their way; a silent compute host is missed after 25. */
 const NOTICE_SECONDS = 40;
@@ -20,14 +21,13 @@ const FENCING_SECONDS = 75;
 
 const NOTHING: RecoveryVerdict = { kind: 'nothing-to-do', left: [] };
 
-/** Of a pair with a mirror, drbd/recovery.ts does this. */
-export function nodeRecovery(ctx: ClusterContext): Recovery<NodeEvidence> | undefined {
-  if (hasMirror(ctx.cluster)) return undefined;
+/** On a pair with a mirror, drbd/recovery.ts does all but `keepOff`. */
+export function nodeRecovery(ctx: ClusterContext): Recovery<NodeEvidence> {
   return {
     id: 'pacemaker-nodes',
     ...readNodes(ctx),
     decide: (views, options) => ({
-      ...decideNodes(views, options),
+      ...(keepOff(ctx, views, options.without) ?? (hasMirror(ctx.cluster) ? NOTHING : decideNodes(views, options))),
       evidence: (spokesman(views)?.cluster.nodes ?? [])
         .filter(({ state }) => state !== 'online')
         .map(({ host, state }) => `${host}: Pacemaker: ${state}`),
@@ -41,8 +41,30 @@ export function nodeReplacement(ctx: ClusterContext, host: string): Recovery<Nod
   return {
     id: 'pacemaker-node',
     ...nodes,
-    decide: (views, { waited }) => ({ ...decideReplacement(views, host, waited), evidence: [] }),
+    decide: (views, { waited }) => ({
+      ...(keepOff(ctx, views, [host]) ?? decideReplacement(views, host, waited)),
+      evidence: [],
+    }),
   };
+}
+
+/** finish-reboot.py powers on an absent host whose last fencing was a reboot. A confirmation supersedes that reboot. */
+function keepOff(
+  ctx: ClusterContext,
+  views: readonly NodeView[],
+  lost: readonly string[],
+): RecoveryVerdict | undefined {
+  const seen = anyMember(views);
+  const runs = (host: string): boolean =>
+    views.some((each) => each.host === host && each.read && each.view.daemon === 'runs');
+  const rebooted = ctx
+    .members('pacemaker')
+    .filter((host) => lost.includes(host.name) && !runs(host.name) && !staysOff(ctx.cluster, host))
+    .find(({ name }) => {
+      const last = seen?.cluster.fencings.find(({ target, status }) => target === name && status === 'success');
+      return seen !== undefined && stateOf(seen.cluster, name) === 'offline' && last?.action === 'reboot';
+    });
+  return seen === undefined || rebooted === undefined ? undefined : confirmOff(seen.host, rebooted.name);
 }
 
 function decideNodes(views: readonly NodeView[], { without, waited }: RecoveryOptions): RecoveryVerdict {

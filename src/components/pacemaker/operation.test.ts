@@ -91,11 +91,11 @@ const ctx = {
 function decided(
   recovery: Recovery<NodeEvidence> | undefined,
   reply: string,
-  { cmp1 = 'runs', without = [] as readonly string[], waited = 0 } = {},
+  { cmp1 = 'runs', away = '', without = [] as readonly string[], waited = 0 } = {},
 ): string {
   if (recovery === undefined) throw new Error('there is no recovery');
   const views = recovery.hosts.map((host): NodeView => {
-    const said = { cmp1, cmp2: 'runs' }[host] ?? `runs\n${reply}`;
+    const said = { cmp1, cmp2: 'runs', [away]: 'away' }[host] ?? `runs\n${reply}`;
     if (said === 'away') return { host, read: false, reason: 'no answer', power: 'off' };
     return { host, read: true, view: recovery.parse(host, said) };
   });
@@ -133,6 +133,25 @@ describe('recover', () => {
     expect(decided(resources, foreign)).toMatch(/^nothing; ctl3: Pacemaker: memcached/);
     expect(decided(resources, failed('cmp1'), { cmp1: 'away' })).toBe('nothing');
     expect(decided(resources, failed('fence-cmp1'), { cmp1: 'away' })).toMatch(/^nothing; .*fence-cmp1/);
+  });
+});
+
+describe('a controller that Pacemaker rebooted and that is still absent', () => {
+  const event = (action: string, time: string): string =>
+    `<fence_event action="${action}" target="ctl2" status="success" completed="2026-12-25 ${time}Z"/>`;
+  const absent = WELL.replace(/(<node name="ctl2" id="\d+") online="true"/, '$1 online="false"');
+  const rebooted = absent.replace('<fence_history>', `$&${event('reboot', '02:00:00')}`);
+  const confirmed = rebooted.replace('<fence_history>', `$&${event('off', '02:01:00')}`);
+  const lost = { away: 'ctl2', without: ['ctl2'] };
+
+  it.each([nodeRecovery(ctx), nodeReplacement(ctx, 'ctl2')])('is confirmed as off once by $id', (recovery) => {
+    expect(decided(recovery, rebooted, lost)).toBe('tell Pacemaker that ctl2 is off');
+    expect(decided(recovery, confirmed, lost)).toBe('nothing');
+    expect(decided(recovery, rebooted, { without: ['ctl2'] })).toBe('nothing');
+  });
+
+  it('is left to boot by a plain recover', () => {
+    expect(decided(nodeRecovery(ctx), rebooted, { away: 'ctl2' })).toBe('nothing');
   });
 });
 

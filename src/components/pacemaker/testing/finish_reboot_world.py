@@ -23,6 +23,9 @@ class World:
         self.requests: list[int] = []
         self.sleep(0)
 
+    def time(self) -> float:
+        return self.now + int(self.phase.get("clockStep", 0))
+
     def sleep(self, seconds: float) -> None:
         self.now += seconds
         if self.now < self.phase_end:
@@ -38,7 +41,7 @@ class World:
             self.record(self.phase["fencing"])
 
     def record(self, fencing: dict[str, Any]) -> None:
-        when = datetime.fromtimestamp(self.now - fencing.get("age", 0), timezone.utc).strftime("%F %T.%fZ")
+        when = datetime.fromtimestamp(self.time() - fencing.get("age", 0), timezone.utc).strftime("%F %T.%fZ")
         event = {"action": "reboot", "target": "srv1", "status": "success", "delegate": "srv2", **fencing}
         attributes = " ".join(f'{name}="{value}"' for name, value in event.items())
         self.history.insert(0, f'<fence_event {attributes} completed="{when}"/>')
@@ -55,14 +58,16 @@ class World:
 </instance_attributes></primitive></resources></configuration></cib>"""
 
     def agent(self, stdin: str) -> tuple[int, str]:
-        if stdin == "ip=192.0.2.1\naction=on\n":
+        if stdin == "ip=192.0.2.1\nretry_on=0\naction=on\n":
             self.requests.append(self.number)
             self.power = "off" if self.phase.get("dropsRequests") else "on"
             return int(self.power == "off"), ""
-        assert stdin == "ip=192.0.2.1\naction=status\n"
+        assert stdin == "ip=192.0.2.1\nretry_on=0\naction=status\n"
         if "whileAsked" in self.phase:
             self.now += 1
             self.record(self.phase["whileAsked"])
+        if self.phase.get("hungBmc"):
+            raise subprocess.TimeoutExpired("fence_redfish", 60)
         if self.phase.get("deadBmc"):
             return 1, ""
         return (0, "Status: ON") if self.power == "on" else (2, "Status: OFF")
@@ -86,7 +91,7 @@ def main() -> None:
     world = World(json.load(sys.stdin))
     program = runpy.run_path(str(Path(__file__).parent.parent / "finish-reboot.py"))["main"]
     program.__globals__["log"] = lambda message: None
-    clock = mock.patch.multiple("time", time=lambda: world.now, sleep=world.sleep)
+    clock = mock.patch.multiple("time", time=world.time, monotonic=lambda: world.now, sleep=world.sleep)
     with clock, mock.patch("subprocess.run", world.run):
         program()
 
