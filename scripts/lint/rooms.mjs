@@ -64,7 +64,12 @@ export const IO_MODULES = [
 export const NET_PACKAGES = ['undici', 'mysql2', 'amqplib'];
 
 /** Files that turn the ambient clock, timers and randomness into the values everything else is given. */
-export const AMBIENT_FILES = ['lib/system-clock.ts', 'lib/system-random.ts', 'console/browser.ts', 'portal/page/browser.ts'];
+export const AMBIENT_FILES = [
+  'lib/system-clock.ts',
+  'lib/system-random.ts',
+  'console/browser.ts',
+  'portal/page/browser.ts',
+];
 
 /** The room of a path below src/ (`spec/rules/vip.ts` → `spec`, `main.ts` → `main`). */
 export function roomOf(pathInSource) {

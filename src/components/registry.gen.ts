@@ -9,6 +9,8 @@ import certificates from './certificates.ts';
 import cinder from './cinder/component.ts';
 import cinderLvm from './cinder-lvm.ts';
 import cinderNfs from './cinder-nfs.ts';
+import desktopLoad from './desktop-load/component.ts';
+import desktops from './desktops/component.ts';
 import drbd from './drbd/component.ts';
 import etcd from './etcd/component.ts';
 import exporters from './exporters/component.ts';
@@ -41,6 +43,7 @@ import nova from './nova/component.ts';
 import novaAggregates from './nova-aggregates/component.ts';
 import novaCompute from './nova-compute/component.ts';
 import novaHostMapping from './nova-host-mapping.ts';
+import novaSpice from './nova-spice.ts';
 import ovnCentral from './ovn-central/component.ts';
 import ovnHost from './ovn-host/component.ts';
 import ovnMirrored from './ovn-mirrored.ts';
@@ -69,6 +72,8 @@ export const COMPONENTS = [
   cinder,
   cinderLvm,
   cinderNfs,
+  desktopLoad,
+  desktops,
   drbd,
   etcd,
   exporters,
@@ -101,6 +106,7 @@ export const COMPONENTS = [
   novaAggregates,
   novaCompute,
   novaHostMapping,
+  novaSpice,
   ovnCentral,
   ovnHost,
   ovnMirrored,
@@ -130,6 +136,8 @@ export type ComponentId =
   | 'cinder'
   | 'cinder-lvm'
   | 'cinder-nfs'
+  | 'desktop-load'
+  | 'desktops'
   | 'drbd'
   | 'etcd'
   | 'exporters'
@@ -162,6 +170,7 @@ export type ComponentId =
   | 'nova-aggregates'
   | 'nova-compute'
   | 'nova-host-mapping'
+  | 'nova-spice'
   | 'ovn-central'
   | 'ovn-host'
   | 'ovn-mirrored'

@@ -79,6 +79,11 @@ export interface EndpointContribution {
    * Longer than what a request may keep all workers of the service busy: they cannot answer the check meanwhile.
    */
   readonly cutSessionsAfter?: number;
+  /** It has its VIP to itself, which may face the Internet: components/haproxy/edge.ts. */
+  readonly edge?: {
+    /** Networks whose connections begin with a PROXY header. */
+    readonly proxyFrom: readonly string[];
+  };
   /** Of a service whose threads each take one request: the balancer sends it no more than it can answer at once. */
   readonly uwsgi?: {
     readonly file: string;

@@ -1,6 +1,7 @@
 // A user of the cloud, made for one run: what `verify` does everything as, and whose instance drills probe.
 // Speaks to the public endpoints only, from where this program runs: in the lab that is outside of the twins.
 import { join } from 'node:path';
+import { edgeOrigin, edgeVip } from '../model/desktop-edge.ts';
 import { HastackError } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
 import { httpClient } from '../net/http.ts';
@@ -115,7 +116,10 @@ function toolsOf(run: Run, guests: VerifyTools['guests']): VerifyTools {
   const { clock } = run.engine;
   const trust = trustOf(run);
   const client = httpClient({ clock, connection: 'fresh', trust });
+  const vip = edgeVip(run.input.cluster);
+  const edge = vip && { origin: edgeOrigin(vip), trust: { ...trust, ca: run.context.identity.caCertificate } };
   return {
+    ...(edge && { portal: { edge, consoleTrust: trust } }),
     client,
     clock,
     guests,

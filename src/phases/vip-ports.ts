@@ -1,7 +1,7 @@
 // Two that want the same port of one VIP: services, or a section that the spec adds to haproxy.cfg. HAProxy starts all the
 // same, and every other connection reaches the wrong one. Manual: https://docs.haproxy.org/3.0/configuration.html, bind
 import { COMPONENTS } from '../components/registry.gen.ts';
-import { balancedVips } from '../components/shared/vips.ts';
+import { balancedVips, portsAtVip } from '../components/shared/vips.ts';
 import type { Cluster, FileOverrides } from '../model/cluster.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
@@ -53,7 +53,9 @@ function servicePorts(cluster: Cluster): readonly Claim[] {
   return ctx
     .contributions('endpoint')
     .flatMap((endpoint) =>
-      balancedVips(ctx, endpoint).map(({ address }) => ({ owner: endpoint.name, address, port: endpoint.port })),
+      balancedVips(ctx, endpoint).flatMap(({ address }) =>
+        portsAtVip(endpoint).map((port) => ({ owner: endpoint.name, address, port })),
+      ),
     );
 }
 

@@ -28,9 +28,9 @@ export function monitoredCluster(): Cluster {
   };
 }
 
-/** No spec gives Galera and a mirror at once, but every alert is about one of them. */
+/** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops. */
 function withMirror(cluster: Cluster): Cluster {
-  return { ...cluster, services: { ...cluster.services, drbd: PAIR, mariadb: PAIR } };
+  return { ...cluster, services: { ...cluster.services, drbd: PAIR, mariadb: PAIR, desktops: CONTROLLERS } };
 }
 
 export function monitoredContext(cluster = withMirror(monitoredCluster())): ClusterContext {

@@ -12,7 +12,7 @@ import { specOfTwins } from '../real/support/twins-setup.ts';
 it.each(Object.entries(twins))('the twins %s have a valid spec with a network for the tenant', async (name, each) => {
   const directory = mkdtempSync(join(tmpdir(), 'hastack-spec-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  writeFileSync(join(directory, 'blank.raw'), Buffer.alloc(1024));
+  for (const image of ['blank.raw', 'guest.raw']) writeFileSync(join(directory, image), Buffer.alloc(1024));
   writeFileSync(join(directory, 'cluster.yaml'), specOfTwins(name));
   const cluster = requireCluster(await loadSpec(join(directory, 'cluster.yaml')));
   expect(externalNetworkOf(cluster)?.physicalNetwork).toBe('firstNetworks' in each ? 'residents' : 'external');

@@ -5,6 +5,7 @@
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { cephUser, poolName } from '../../model/ceph.ts';
 import type { HostContext } from '../../model/component.ts';
+import { hasSpice } from '../../model/desktop-edge.ts';
 import { hasDefaultInstancesPath } from '../../model/instance-disks.ts';
 import { cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { cinderSection, clientSection, endpointSection, serviceUserSection } from '../oslo/identity.ts';
@@ -46,6 +47,7 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
     cinder: cinderSection(ctx, NAME),
     service_user: serviceUserSection(ctx, NAME),
     vnc: consoleSection(ctx),
+    ...(hasSpice(ctx.cluster) ? { spice: spiceSection(ctx) } : {}),
     libvirt: libvirtSection(ctx),
     oslo_concurrency: concurrencySection(NAME),
     oslo_messaging_rabbit: RABBIT,
@@ -70,6 +72,12 @@ function consoleSection(ctx: HostContext): OptionTable {
       ? {}
       : { novncproxy_base_url: `https://${vip.dnsName ?? vip.address}:${proxy.port}${proxy.path}` }),
   };
+}
+
+/** Beside VNC, from an instance's next hard reboot on. The portal takes only the token from Nova's URL. */
+function spiceSection(ctx: HostContext): OptionTable {
+  const address = ctx.address('internal');
+  return { enabled: true, agent_enabled: true, server_listen: address, server_proxyclient_address: address };
 }
 
 function libvirtSection(ctx: HostContext): OptionTable {

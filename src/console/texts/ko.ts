@@ -384,6 +384,7 @@ export const KO: Texts = {
       'instance-records': '서버의 마지막 인스턴스가 멈춘 시간',
       'instance-boot': '인스턴스를 시작할 수 없었던 시간',
       'dashboard-session': '대시보드를 쓸 수 없었던 시간',
+      'desktop-echo': '데스크톱 화면이 끊긴 시간',
       control: '측정하는 컴퓨터가 멈춘 시간',
     },
   },

@@ -3,6 +3,8 @@ import type { Drill } from '../drill.ts';
 import { cutUnattended } from '../faults/power-cut.ts';
 import { OUTAGE } from '../faults/power-cut-limits.ts';
 
+const INSTANCES = { median: 900, worst: 900 };
+
 const drill: Drill = {
   name: 'power-cut-unattended',
   title: 'Power cut of all hosts, and nobody is there',
@@ -11,7 +13,7 @@ const drill: Drill = {
   fault: 'power-cut',
   services: ['galera'],
   total: true,
-  probes: ['http-get', 'token-issue', 'mariadb-set', 'instance-ping'],
+  probes: ['http-get', 'token-issue', 'mariadb-set', 'instance-ping', 'desktop-echo'],
   target: ({ hosts }) => hosts[0],
   wants: 'control hosts',
   makeFault: (context) =>
@@ -20,7 +22,7 @@ const drill: Drill = {
       context.cluster.hosts.map(({ name }) => name),
     ),
   ...OUTAGE,
-  limits: () => ({ ...OUTAGE.limits(), 'instance-ping': { median: 900, worst: 900 } }),
+  limits: () => ({ ...OUTAGE.limits(), 'instance-ping': INSTANCES, 'desktop-echo': INSTANCES }),
 };
 
 export default drill;

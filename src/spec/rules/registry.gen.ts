@@ -6,6 +6,7 @@ import cephStorage from './ceph-storage.ts';
 import certificateWithoutKey from './certificate-without-key.ts';
 import cpuModelOverridden from './cpu-model-overridden.ts';
 import databaseElsewhere from './database-elsewhere.ts';
+import desktops from './desktops.ts';
 import domainSpelling from './domain-spelling.ts';
 import duplicateAddress from './duplicate-address.ts';
 import duplicateBmc from './duplicate-bmc.ts';
@@ -69,6 +70,7 @@ export const SPEC_RULES = [
   certificateWithoutKey,
   cpuModelOverridden,
   databaseElsewhere,
+  desktops,
   domainSpelling,
   duplicateAddress,
   duplicateBmc,
@@ -133,6 +135,7 @@ export type SpecRuleFile =
   | 'certificate-without-key'
   | 'cpu-model-overridden'
   | 'database-elsewhere'
+  | 'desktops'
   | 'domain-spelling'
   | 'duplicate-address'
   | 'duplicate-bmc'
