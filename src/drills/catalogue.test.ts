@@ -32,7 +32,7 @@ const GOLDEN = [
   ['clock-jump', 'clock-jump', undefined, 'ctl2', ALL],
   ['cluster-split', 'partition', undefined, 'ctl2', ALL],
   ['compute-and-board-lost', 'host-power-off', undefined, undefined, 'instance-ping'],
-  ['compute-back-early', 'host-power-off', undefined, 'cmp1', RECORDS],
+  ['compute-back-early', 'host-power-off', undefined, 'cmp1', `${RECORDS} desktop-echo`],
   ['compute-cut-off', 'host-isolated', undefined, 'cmp1', RECORDS],
   ['compute-lost', 'host-power-off', undefined, 'cmp1', `${RECORDS} desktop-echo`],
   ['compute-off', 'host-power-off', undefined, 'cmp1', 'instance-ping http-get token-issue'],
