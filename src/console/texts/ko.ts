@@ -1,4 +1,5 @@
 // The console in Korean.
+import { KO_DESKTOPS } from './desktops.ts';
 import type { Texts } from './en.ts';
 import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS, KO_EVACUATION } from './ko-names.ts';
 
@@ -22,6 +23,7 @@ export const KO: Texts = {
   countServers: (count) => `서버 ${count}대`,
   capabilities: KO_CAPABILITIES,
   components: KO_COMPONENTS,
+  desktops: KO_DESKTOPS,
   drills: KO_DRILLS,
   evacuation: KO_EVACUATION,
 

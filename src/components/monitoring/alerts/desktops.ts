@@ -1,10 +1,7 @@
 // Screens that do not open. A portal that is down is a server of HAProxy: balancers.ts.
 import { DESKTOPS } from '../../../model/desktop-edge.ts';
-import { PORTAL_METRICS } from '../../../model/portal.ts';
+import { CLOUD_FAILURES } from '../desktop-queries.ts';
 import type { Alert, Alerts } from './alert.ts';
-
-/** The other reasons are on the user's side. */
-export const CLOUD_FAILURES = `${PORTAL_METRICS.connectFailures}{reason=~"api|console"}`;
 
 export const desktops: Alerts = ({ cluster }) => (DESKTOPS in cluster.services ? [SCREENS_FAIL] : []);
 
