@@ -2,7 +2,6 @@
 # docs/guide/desktops.md explains it. Edit names and addresses, then run: hastack check
 cluster: classroom
 release: epoxy
-tuning: vdi
 
 networks:
   management: { cidr: 10.10.1.0/24, speed: 1G, interface: eno1 }
@@ -34,7 +33,7 @@ services:
   glance: { store: ceph }
   etcd: true
   instance-ha: true
-  monitoring: true
+  monitoring: { mail: { to: [ops@example.org], server: "mail.example.org:587" } }
   desktops: { vip: desk }
 
 cloud:
