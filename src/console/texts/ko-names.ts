@@ -73,6 +73,7 @@ export const KO_DRILLS: Readonly<Record<string, string>> = {
   'desktop-edge-off': '포털 VIP를 가진 서버의 전원 차단',
   'desktop-migrated': '화면이 열린 데스크톱의 라이브 마이그레이션',
   'desktop-portal-killed': '데스크톱 포털을 차례로 강제 종료',
+  'desktop-power-cut': '데스크톱이 열린 채 모든 서버의 전원 차단',
   'disk-full': '데이터베이스 서버의 디스크 가득 참',
   'galera-minority-isolated': 'Galera 소수 쪽 고립',
   'galera-writer-deaf': '아무것도 듣지 못하는 Galera 쓰기 서버',

@@ -3,8 +3,6 @@ import type { Drill } from '../drill.ts';
 import { cutUnattended } from '../faults/power-cut.ts';
 import { OUTAGE } from '../faults/power-cut-limits.ts';
 
-const INSTANCES = { median: 900, worst: 900 };
-
 const drill: Drill = {
   name: 'power-cut-unattended',
   title: 'Power cut of all hosts, and nobody is there',
@@ -13,7 +11,7 @@ const drill: Drill = {
   fault: 'power-cut',
   services: ['galera'],
   total: true,
-  probes: ['http-get', 'token-issue', 'mariadb-set', 'instance-ping', 'desktop-echo'],
+  probes: ['http-get', 'token-issue', 'mariadb-set', 'instance-ping'],
   target: ({ hosts }) => hosts[0],
   wants: 'control hosts',
   makeFault: (context) =>
@@ -22,7 +20,7 @@ const drill: Drill = {
       context.cluster.hosts.map(({ name }) => name),
     ),
   ...OUTAGE,
-  limits: () => ({ ...OUTAGE.limits(), 'instance-ping': INSTANCES, 'desktop-echo': INSTANCES }),
+  limits: () => ({ ...OUTAGE.limits(), 'instance-ping': { median: 900, worst: 900 } }),
 };
 
 export default drill;

@@ -14,6 +14,7 @@ import databaseVipMoved from './database-vip-moved.ts';
 import desktopEdgeOff from './desktop-edge-off.ts';
 import desktopMigrated from './desktop-migrated.ts';
 import desktopPortalKilled from './desktop-portal-killed.ts';
+import desktopPowerCut from './desktop-power-cut.ts';
 import diskFull from './disk-full.ts';
 import galeraMinorityIsolated from './galera-minority-isolated.ts';
 import galeraWriterDeaf from './galera-writer-deaf.ts';
@@ -82,6 +83,7 @@ export const DRILLS = [
   desktopEdgeOff,
   desktopMigrated,
   desktopPortalKilled,
+  desktopPowerCut,
   diskFull,
   galeraMinorityIsolated,
   galeraWriterDeaf,
@@ -151,6 +153,7 @@ export type DrillId =
   | 'desktop-edge-off'
   | 'desktop-migrated'
   | 'desktop-portal-killed'
+  | 'desktop-power-cut'
   | 'disk-full'
   | 'galera-minority-isolated'
   | 'galera-writer-deaf'
