@@ -9,14 +9,14 @@ const ROOT = resolve(import.meta.dirname, '../..');
 
 /** Returns the source files that went in, for the list of licences. */
 export async function compilePortal() {
-  const page = await wrap('portal-page', { input: 'src/portal/page/main.ts', platform: 'browser' }, 'esm');
-  // ws works without these two native modules.
-  const external = ['bufferutil', 'utf-8-validate'];
+  // The hosts have noVNC from Debian, and ws works without its two native modules.
+  const external = [/^\/novnc\//, 'bufferutil', 'utf-8-validate'];
+  const page = await wrap('portal-page', { input: 'src/portal/page/main.ts', platform: 'browser', external }, 'esm');
   return [...page, ...(await wrap('portal', { input: 'src/portal/main.ts', platform: 'node', external }, 'cjs'))];
 }
 
 async function wrap(name, from, format) {
-  const bundle = await rolldown({ cwd: ROOT, ...from });
+  const bundle = await rolldown({ cwd: ROOT, makeAbsoluteExternalsRelative: false, ...from });
   const { output } = await bundle.generate({ format, minify: true, codeSplitting: false });
   await bundle.close();
   const [{ code, moduleIds }] = output;

@@ -14,6 +14,11 @@ export interface Listener {
   readonly port: number;
 }
 
+/** `name` is the host's name in Nova. A connection to `port` must be accepted or refused, not dropped by a firewall. */
+export interface ComputeHost extends Listener {
+  readonly name: string;
+}
+
 interface SharedSettings {
   /** At least 32 random characters, the same on all portals. Changing it logs everyone out. */
   readonly secret: string;
@@ -35,6 +40,8 @@ export interface PortalSettings extends SharedSettings {
   readonly domains: readonly string[];
   /** Nova's console proxies, tried in this order: `ws://10.10.10.11:6080`. Without `spice` ones, no viewer file is offered. */
   readonly consoles: { readonly vnc: readonly string[]; readonly spice: readonly string[] };
+  /** The portal asks Nova for no console on a host that is silent. */
+  readonly computeHosts: readonly ComputeHost[];
   /** Directory of the package novnc: /usr/share/novnc. */
   readonly novnc: string;
 }
