@@ -6,6 +6,7 @@ import { PORTAL_PORTS } from '../../model/portal.ts';
 import type { IdleSettings, PortalSettings } from '../../model/portal.ts';
 import { IDLE_USER } from '../../spec/services/desktops.ts';
 import { authority } from '../monitoring/prometheus.ts';
+import { CONSOLE_PORTS } from '../nova-compute/libvirt.ts';
 import { CONSOLE_PORT, SPICE_PORT } from '../nova/names.ts';
 import { DOMAIN, SERVICE_PROJECT } from '../oslo/identity.ts';
 import { CA_FILE } from '../oslo/sections.ts';
@@ -27,6 +28,9 @@ export function portalSettings(ctx: HostContext): PortalSettings {
       .map(internalUrl),
     domains: domainsOf(ctx.cluster),
     consoles: { vnc: consoles(CONSOLE_PORT), spice: hasSpice(ctx.cluster) ? consoles(SPICE_PORT) : [] },
+    computeHosts: ctx
+      .members('nova-compute')
+      .map(({ name }) => ({ name, address: ctx.addressOf(name, 'internal'), port: CONSOLE_PORTS.last })),
     novnc: '/usr/share/novnc',
   };
 }
