@@ -7,7 +7,9 @@ import type { Screen } from '../../net/rfb.ts';
 import type { Outcome } from './keystone.ts';
 
 /** Milliseconds, as in portal/page: without the portal's heartbeat, without a picture, and between two attempts. */
-const PATIENCE = { heartbeat: 3000, picture: 8000, retry: 500 } as const;
+const PATIENCE = { heartbeat: 3000, picture: 8000, retry: 500, laterRetry: 2000 } as const;
+/** Failures in a row after which the page tries less often. */
+const EAGER_TRIES = 10;
 
 export interface DesktopEcho {
   ask(deadlineMs: number): Promise<Outcome>;
@@ -16,9 +18,14 @@ export interface DesktopEcho {
 
 export function desktopEcho(open: () => Screen, clock: Clock): DesktopEcho {
   let connection = new Connection(open(), clock);
+  let failures = 0;
   return {
     ask: async (deadlineMs) => {
-      if (connection.isOver()) connection = new Connection(open(), clock);
+      if (connection.screen.picture() !== undefined) failures = 0;
+      if (connection.isOver(failures < EAGER_TRIES ? PATIENCE.retry : PATIENCE.laterRetry)) {
+        failures += 1;
+        connection = new Connection(open(), clock);
+      }
       return connection.echo(deadlineMs);
     },
     close: () => connection.screen.close(),
@@ -43,12 +50,12 @@ class Connection {
   }
 
   /** True: it is time for the next one. */
-  isOver(): boolean {
+  isOver(retryMs: number): boolean {
     const now = this.#clock.monotonic();
     if (this.screen.messages() > this.#messages) [this.#messages, this.#heardAt] = [this.screen.messages(), now];
     if (now - (this.#heardAt ?? now) > PATIENCE.heartbeat || now - this.#paintedAt > PATIENCE.picture)
       this.screen.close();
-    return now - (this.#endedAt ?? now) >= PATIENCE.retry;
+    return now - (this.#endedAt ?? now) >= retryMs;
   }
 
   async echo(milliseconds: number): Promise<Outcome> {
