@@ -6,6 +6,7 @@
 import { writeNftTableBody } from '../formats/nft-ruleset.ts';
 import type { NftMatch, NftRule } from '../formats/nft-ruleset.ts';
 import { outermost } from '../lib/cidr.ts';
+import { CHALLENGE_PORT, acmeVips } from '../model/acme.ts';
 import { component } from '../model/component.ts';
 import type { HostContext, PortContribution } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
@@ -80,6 +81,7 @@ function ruleset(ctx: HostContext): string {
           { match: { protocol: 'tcp', ports: [ctx.cluster.ssh.port] }, verdict: 'accept' },
           ...portRules(ctx),
           ...vipRules(ctx),
+          ...challengeRules(ctx),
           ...clusterInterfaces(ctx).map((inputInterface): NftRule => ({
             match: { inputInterface },
             counter: true,
@@ -132,6 +134,15 @@ function vipRules(ctx: HostContext): readonly NftRule[] {
       return name === forUsers ? [{ match, verdict: 'accept' as const }] : fromMembers(match);
     });
   });
+}
+
+/** An ACME server validates from addresses that it does not publish. */
+function challengeRules(ctx: HostContext): readonly NftRule[] {
+  if (!ctx.members('acme').some(({ name }) => name === ctx.host.name)) return [];
+  return acmeVips(ctx.cluster).map(({ address }) => ({
+    match: { destination: [address], protocol: 'tcp', ports: [CHALLENGE_PORT] },
+    verdict: 'accept',
+  }));
 }
 
 function fromMembers(match: NftMatch): readonly NftRule[] {

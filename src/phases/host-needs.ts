@@ -4,6 +4,7 @@ import { spaceNeeds } from '../checks/needs.ts';
 import { memoryBudget } from '../components/shared/memory-budget.ts';
 import { bridgePorts, SWITCH_UNIT } from '../components/shared/open-vswitch.ts';
 import { balancedVips } from '../components/shared/vips.ts';
+import { CHALLENGE_PORT, acmeVips } from '../model/acme.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import type { Audience } from '../model/vip.ts';
 import { contributionsOf, vipOf } from './context.ts';
@@ -43,9 +44,15 @@ function portsOn(cluster: Cluster, host: Host, deployed: readonly Deployed[]): r
       address,
     })),
   );
+  const challenges = (balances ? acmeVips(cluster) : []).map(({ address }) => ({
+    component: 'acme',
+    protocol: 'tcp' as const,
+    port: CHALLENGE_PORT,
+    address,
+  }));
   const key = (each: WantedPort): string => `${each.protocol} ${each.port}`;
   // The same port on several addresses is one question: who else has it.
-  return [...new Map([...served, ...own].map((each) => [key(each), each])).values()];
+  return [...new Map([...served, ...challenges, ...own].map((each) => [key(each), each])).values()];
 }
 
 /** A socket's connections are served by the service of the same name. */

@@ -64,6 +64,9 @@ function ofHost(host: (typeof HOSTS)[number]): readonly (readonly [string, strin
     constant('hastack_unit_active', 1, ',unit="memcached.service"'),
     constant('hastack_unit_active', 1, `,unit="ceph-mon@${host}.service"`),
     constant('hastack_certificate_end_seconds', 5_184_000, ',file="galera.crt"'),
+    // By ACME: 16 days before its end, its renewal is not even due.
+    constant('hastack_certificate_end_seconds', 1_382_400, ',file="haproxy-public.pem"'),
+    constant('hastack_acme_overdue_seconds', 400_000, ',name="cloud.example.org"'),
     ...['backup', 'restore', 'drill', 'watched'].map((what) => constant('hastack_done_seconds', 0, `,what="${what}"`)),
     ...HOSTS.flatMap((server) => [
       constant('haproxy_server_status', 1, `,proxy="keystone",server="${server}",state="UP"`),
@@ -167,6 +170,7 @@ export const ALERT_CASES: readonly AlertCase[] = [
     but: all(/unit_active{host="ctl[23]".*ceph-mon/, '_x20 1x220'),
   },
   { alert: 'CertificateEnds', but: all(/certificate_end_seconds{host="ctl3"/, '100000x20 5184000x220') },
+  { alert: 'CertificateNotRenewed', but: all(/acme_overdue_seconds{host="ctl3"/, '0x20 400000x220') },
   { alert: 'BackupOld', but: all(/what="backup"/, YEAR_AGO) },
   // Never taken: it counts how long the cluster has been watched.
   {

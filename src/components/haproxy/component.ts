@@ -1,6 +1,7 @@
 // HAProxy on every balancer host: TLS on the VIPs, checks that look at the service, sessions moved when a
 // backend dies. It binds the VIPs everywhere (ip_nonlocal_bind), so a VIP that moves finds it listening.
 // A new configuration is checked before it is put in place and taken up by a reload that drops no connection.
+import { acmeVips } from '../../model/acme.ts';
 import type { Cluster, Vip } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
@@ -42,7 +43,7 @@ export default component({
   title: 'HAProxy',
   roles: ['control', 'balancer'],
   // Of a pair that grows, the old way to the databases holds until Galera has them.
-  after: (cluster) => ['certificates', 'firewall', ...(hasMirror(cluster) ? ['galera'] : [])],
+  after: (cluster) => ['certificates', 'acme', 'firewall', ...(hasMirror(cluster) ? ['galera'] : [])],
   when: (cluster) => 'haproxy' in cluster.services,
   packages: ['haproxy', 'socat'],
   units: ['haproxy.service'],
@@ -53,7 +54,8 @@ export default component({
       group: 'haproxy',
       uses: [],
       vips: [vip.name],
-      bundle: true,
+      // With ACME, the agent writes it.
+      bundle: !acmeVips(cluster).some(({ name }) => name === vip.name),
       takenUpBy: { unit: 'haproxy' },
     })),
   ports: [{ port: PEERS_PORT, protocol: 'tcp', use: 'internal', from: 'members' }],

@@ -4,6 +4,7 @@
 import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
 import { isMeasured } from '../../model/cluster.ts';
 import type { Contributed, EndpointContribution, HostContext } from '../../model/component.ts';
+import { challengeFrontends, challengeLines } from '../acme/challenge.ts';
 import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks, serverChecks } from '../shared/balancer.ts';
 import { requestsAtOnce } from '../oslo/uwsgi.ts';
 import { balancedEndpoints, balancedVips } from '../shared/vips.ts';
@@ -45,10 +46,13 @@ export function haproxySections(ctx: HostContext): readonly HaproxySection[] {
         ['bind', `127.0.0.1:${HEALTH_PORT}`],
         ['monitor-uri', '/alive'],
         ...deafLines(ctx),
+        // The ACME agent tries it here before it orders.
+        ...challengeLines(ctx),
         ['http-request', 'deny'],
       ],
     },
     ...(isMeasured(ctx.cluster) ? [metricsFrontend(ctx)] : []),
+    ...challengeFrontends(ctx),
     ...balancedEndpoints(ctx).flatMap((endpoint) => endpointSections(ctx, endpoint)),
   ];
 }

@@ -31,6 +31,7 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   'ceph-client': 'Ceph 클라이언트',
   etcd: 'etcd',
   certificates: '인증서',
+  acme: 'ACME 인증서',
   mariadb: 'MariaDB',
   'rabbitmq-mirrored': 'RabbitMQ',
   'ovn-mirrored': 'OVN 데이터베이스',
