@@ -144,6 +144,8 @@ export interface CertificateContribution {
   /** Addresses and names in it: those of the host on these uses, and of these VIPs. */
   readonly uses: readonly NetworkUse[];
   readonly vips?: readonly string[];
+  /** Without the names of these VIPs. */
+  readonly addressesOnly?: boolean;
   /**
    * Names and addresses of all members are in every member's. For clients that check whichever member they reach against the
    * name of the first one they tried: Python's kombu does, and could not go to another broker.

@@ -18,6 +18,16 @@ export function resolveAcme(spec: ClusterSpec, beside: (path: string) => string,
     }),
     ...given('email', asked.email),
     ...given('ca', asked.ca === undefined ? undefined : { file: beside(asked.ca) }),
-    vips: defaults.take([...ACME_PATH, 'vips'], asked.vips, { value: ['public'], why: 'the VIPs that users reach' }),
+    vips: defaults.take([...ACME_PATH, 'vips'], asked.vips, {
+      value: vipsOfUsers(spec),
+      why: 'the VIPs that users reach',
+    }),
   };
+}
+
+/** Beside the desktop portal's, the public VIP counts only if it can have such a certificate. */
+function vipsOfUsers({ services, vips, tls }: ClusterSpec): readonly string[] {
+  const edge = typeof services?.desktops === 'object' ? services.desktops['vip'] : undefined;
+  if (typeof edge !== 'string') return ['public'];
+  return tls?.public === undefined && vips?.['public']?.name !== undefined ? ['public', edge] : [edge];
 }

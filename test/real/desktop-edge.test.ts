@@ -51,6 +51,8 @@ describe.skipIf(TWINS === undefined)('desktops', { timeout: 30 * MINUTES }, () =
     expect(await curl(`'http://${VIP}/a?b'`)).toMatch(/^HTTP\/1.1 301[^]*location: https:\/\/desk.example.org\/a\?b\r/);
     expect(await curl(ORIGIN)).toMatch(/^HTTP\/1.1 200[^]*strict-transport-security: max-age=\d{8}\r/);
     expect(await curl(`${ORIGIN}/metrics`)).not.toContain('hastack_portal');
+    // Without a server name, as a SPICE viewer comes.
+    expect(await curl(`https://${VIP}/health`)).toMatch(/^HTTP\/1.1 200/);
     // 28: timed out. A port without a firewall would refuse or answer.
     const others = await Promise.all([22, 5000, 6080, 8590].map(async (port) => curl(`-m 2 http://${VIP}:${port}`)));
     expect(new Set(others)).toEqual(new Set(['exit 28\n']));

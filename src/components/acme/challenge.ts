@@ -4,6 +4,7 @@ import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
 import { acmeAccount } from '../../lib/acme-account.ts';
 import { ACME_SECRETS, CHALLENGE_PORT, acmeVips } from '../../model/acme.ts';
 import type { ClusterContext } from '../../model/component.ts';
+import { edgeVip } from '../../model/desktop-edge.ts';
 import { balancedVips } from '../shared/vips.ts';
 
 export const CHALLENGE_PATH = '/.well-known/acme-challenge/';
@@ -18,11 +19,12 @@ export function challengeLines(ctx: ClusterContext): HaproxySection['lines'] {
   return [['http-request', 'return', ...answer, 'if', ...isChallenge]];
 }
 
-/** Other requests on port 80 are redirected, if the VIP has port 443. */
+/** Other requests on port 80 are redirected, if the VIP has port 443. The edge has its own frontend there. */
 export function challengeFrontends(ctx: ClusterContext): readonly HaproxySection[] {
   const https = ctx.contributions('endpoint').filter(({ port }) => port === 443);
   const withHttps = new Set(https.flatMap((endpoint) => balancedVips(ctx, endpoint).map(({ name }) => name)));
-  return acmeVips(ctx.cluster).map(({ name, address, dnsName }) => ({
+  const vips = acmeVips(ctx.cluster).filter(({ name }) => name !== edgeVip(ctx.cluster)?.name);
+  return vips.map(({ name, address, dnsName }) => ({
     keyword: 'frontend',
     name: `acme-${name}`,
     lines: [

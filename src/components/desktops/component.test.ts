@@ -55,6 +55,14 @@ describe('the portal', () => {
     );
   });
 
+  it('answers ACME on its own port 80, before the redirect', () => {
+    const cluster = withPortal();
+    const acme = { directory: 'https://acme.invalid/directory', vips: ['desk'] };
+    const text = rendered({ ...cluster, tls: { ...cluster.tls, acme } }, 'ctl2').get('/etc/haproxy/haproxy.cfg') ?? '';
+    expect(text.match(/bind 10\.10\.1\.9:80\n/g)).toHaveLength(1);
+    expect(text).toMatch(/frontend desktops-redirect\n(?:.+\n)*.*acme-challenge.*\n +http-request redirect/);
+  });
+
   it('does not hold the password of the account that stops desktops', () => {
     const { account } = JSON.parse(files.get('/etc/hastack/hastack-idle-desktops.json') ?? '');
     expect(files.get('/etc/hastack/hastack-portal.json')).not.toContain(account.password);

@@ -4,7 +4,8 @@
 import { acmeVips } from '../../model/acme.ts';
 import type { Cluster, Vip } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
-import type { HostContext } from '../../model/component.ts';
+import type { CertificateContribution, HostContext } from '../../model/component.ts';
+import { edgeVip } from '../../model/desktop-edge.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { FailureRule } from '../../model/failure.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -18,6 +19,7 @@ import { unit } from '../../resources/unit.ts';
 import { beforeOtherWork, hasMirror } from '../shared/mirror.ts';
 import { balancedEndpoints } from '../shared/vips.ts';
 import { HEALTH_PORT, MEASURED, METRICS_PORT, PEERS_PORT, haproxySections } from './config.ts';
+import { addressCertificate } from './edge.ts';
 import {
   MASTER_SOCKET,
   STALE_SESSIONS_PATH,
@@ -47,17 +49,7 @@ export default component({
   when: (cluster) => 'haproxy' in cluster.services,
   packages: ['haproxy', 'socat'],
   units: ['haproxy.service'],
-  certificates: (cluster) =>
-    balanced(cluster).map((vip) => ({
-      name: `haproxy-${vip.name}`,
-      owner: 'root',
-      group: 'haproxy',
-      uses: [],
-      vips: [vip.name],
-      // With ACME, the agent writes it.
-      bundle: !acmeVips(cluster).some(({ name }) => name === vip.name),
-      takenUpBy: { unit: 'haproxy' },
-    })),
+  certificates,
   ports: [{ port: PEERS_PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
   metrics: [{ job: 'haproxy', port: METRICS_PORT, use: 'internal', only: MEASURED }],
   steps: [{ on: 'each', resources: haproxyResources }],
@@ -69,6 +61,23 @@ export default component({
   ],
   failure: haproxyFailure,
 });
+
+function certificates(cluster: Cluster): readonly CertificateContribution[] {
+  const common = { owner: 'root', group: 'haproxy', uses: [], takenUpBy: { unit: 'haproxy' } };
+  const edge = edgeVip(cluster);
+  return [
+    ...balanced(cluster).map((vip) => ({
+      ...common,
+      name: `haproxy-${vip.name}`,
+      vips: [vip.name],
+      // With ACME, the agent writes it.
+      bundle: !acmeVips(cluster).some(({ name }) => name === vip.name),
+    })),
+    ...(edge === undefined
+      ? []
+      : [{ ...common, name: addressCertificate(edge), vips: [edge.name], addressesOnly: true, bundle: true }]),
+  ];
+}
 
 /** VIPs that members of a service hold themselves are theirs. */
 function balanced({ vips }: Cluster): readonly Vip[] {

@@ -143,7 +143,9 @@ function endpointSections(ctx: HostContext, endpoint: Contributed<EndpointContri
   const backend: HaproxySection = { keyword: 'backend', name: endpoint.name, lines: backendLines(ctx, endpoint) };
   if (endpoint.edge !== undefined)
     return [
-      ...balancedVips(ctx, endpoint).flatMap((vip) => edgeFrontends(endpoint, vip, maxConnections(ctx))),
+      ...balancedVips(ctx, endpoint).flatMap((vip) =>
+        edgeFrontends(endpoint, { vip, maxConnections: maxConnections(ctx), challenges: challengeLines(ctx) }),
+      ),
       backend,
     ];
   const frontend: HaproxySection = {

@@ -13,10 +13,25 @@ type Line = readonly string[];
 /** Half a year; not for subdomains, which are not ours. */
 const HSTS = 'max-age=15552000';
 
+interface Site {
+  readonly vip: Vip;
+  /** Of the whole HAProxy. */
+  readonly maxConnections: number;
+  /** Rules that answer ACME's challenges. */
+  readonly challenges: readonly Line[];
+}
+
+/**
+ * For clients that name no server. SPICE viewers are such: GLib checks the certificate of an HTTPS proxy against its address,
+ * which no certificate for a public name has.
+ */
+export function addressCertificate({ name }: Vip): string {
+  return `haproxy-address.${name}`;
+}
+
 export function edgeFrontends(
   endpoint: EndpointContribution,
-  vip: Vip,
-  maxConnections: number,
+  { vip, maxConnections, challenges }: Site,
 ): readonly HaproxySection[] {
   const { name, port, edge } = endpoint;
   const proxies = edge?.proxyFrom ?? [];
@@ -24,6 +39,8 @@ export function edgeFrontends(
     proxies.length === 0
       ? []
       : [['tcp-request', 'connection', 'expect-proxy', 'layer4', 'if', '{', 'src', ...proxies, '}']];
+  // The first is the default.
+  const certificates = [addressCertificate(vip), `haproxy-${vip.name}`];
   // The database and the APIs share the global limit: a crowd at the edge must leave them connections.
   const limit = (share: number): Line => ['maxconn', String(Math.ceil(maxConnections * share))];
   return [
@@ -34,6 +51,7 @@ export function edgeFrontends(
         ['bind', `${vip.address}:${REDIRECT_PORT}`],
         limit(0.05),
         ...expectProxy,
+        ...challenges,
         ['http-request', 'redirect', 'prefix', edgeOrigin(vip), 'code', '301'],
       ],
     },
@@ -41,7 +59,14 @@ export function edgeFrontends(
       keyword: 'frontend',
       name,
       lines: [
-        ['bind', `${vip.address}:${port}`, 'ssl', 'crt', `haproxy-${vip.name}.pem`, 'alpn', 'http/1.1'],
+        [
+          'bind',
+          `${vip.address}:${port}`,
+          'ssl',
+          ...certificates.flatMap((each) => ['crt', `${each}.pem`]),
+          'alpn',
+          'http/1.1',
+        ],
         limit(0.4),
         ...expectProxy,
         // A laptop that was closed says no goodbye: its screen is given up after a minute.

@@ -27,7 +27,7 @@ export const acme = z
       .array(value.reference)
       .min(1)
       .optional()
-      .describe('VIPs whose names get a certificate; `public` unless given.')
+      .describe('VIPs whose names get a certificate; `public` and that of the desktop portal unless given.')
       .meta({ title: 'a list of VIPs', examples: ['[public]'] }),
   })
   .describe('Public certificates by ACME (HTTP-01), which the load balancers order and renew.')

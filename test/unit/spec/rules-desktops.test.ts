@@ -66,6 +66,14 @@ describe.each(CASES)('$why', (test) => {
   it('is mended as advised', () => expectMended(test));
 });
 
+it.each([
+  ['', ['public', 'desk']],
+  ['public: { certificate: a.crt, key: a.key }, ', ['desk']],
+])('ACME covers the edge by default, beside tls: { %s}', (own, vips) => {
+  const text = `${GOOD.replace(...VIP).replace(...service('desktops: { vip: desk }'))}tls: { ${own}acme: { acceptTerms: true } }\n`;
+  expect(checkSpec(text, 'cluster.yaml').cluster?.tls.acme?.vips).toEqual(vips);
+});
+
 describe('a desktop', () => {
   const said = (desktop: string, services: Readonly<Record<string, Record<string, unknown>>>): readonly string[] => {
     const text = `projects: { p: { instances: { d: { image: i, flavor: f, networks: [n], desktop: ${desktop} } } } }`;
