@@ -8,16 +8,21 @@ import type { Clock } from '../model/clock.ts';
 import type { ComputeHost } from '../model/portal.ts';
 import { tcpConnects } from '../net/tcp.ts';
 import { Refusal } from './refusal.ts';
+import { shares } from './shares.ts';
+import type { Shares } from './shares.ts';
 
 interface Lane {
   readonly turn: Limiter;
+  /** One place in the queue for each user. */
+  readonly places: Shares;
   /** When the request that is under way began. */
   since?: number | undefined;
 }
 
-interface Placed {
-  readonly tenant_id: string;
-  readonly hostId: string;
+interface Asker {
+  readonly server: { readonly tenant_id: string; readonly hostId: string };
+  readonly userId: string;
+  readonly signal: AbortSignal | undefined;
 }
 
 const PROBE_MS = 1000;
@@ -35,19 +40,20 @@ export class ConsoleGate {
     this.#hosts = hosts;
   }
 
-  async pass<T>(server: Placed, ask: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+  async pass<T>({ server, userId, signal }: Asker, ask: () => Promise<T>): Promise<T> {
     const host = this.#hosts.find(({ name }) => hostId(server.tenant_id, name) === server.hostId);
     if (host !== undefined && !(await this.#answers(host)))
       throw new Refusal('no-console', `${host.name} does not answer`);
-    const lane = this.#lanes.get(host) ?? { turn: limiter(1) };
+    const lane = this.#lanes.get(host) ?? { turn: limiter(1), places: shares(1) };
     this.#lanes.set(host, lane);
     if (lane.since !== undefined && this.#clock.monotonic() - lane.since > STUCK_MS)
       throw new Refusal('unavailable', `Nova has not answered an earlier request about ${host?.name ?? 'this host'}`);
-    return lane.turn(async () => {
+    const timed = async (): Promise<T> => {
       signal?.throwIfAborted();
       lane.since = this.#clock.monotonic();
       return ask().finally(() => (lane.since = undefined));
-    });
+    };
+    return lane.places(userId, async () => lane.turn(timed));
   }
 
   async #answers({ address, port }: ComputeHost): Promise<boolean> {

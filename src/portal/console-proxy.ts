@@ -1,15 +1,16 @@
 // A WebSocket to one of Nova's console proxies. Without an Origin header Nova checks only the token, which it does after the
 // upgrade: a bad token shows as a connection that closes before the console has said anything (nova/console/websocketproxy.py).
 import { once } from 'node:events';
-import { WebSocket } from 'ws';
+import type { Duplex } from 'node:stream';
+import { WebSocket, createWebSocketStream } from 'ws';
 import { Refusal } from './refusal.ts';
 
 /** A proxy on a dead host must not use up the five seconds in which a screen should be back. */
 const HANDSHAKE_MS = 1500;
 const LAST_HANDSHAKE_MS = 10_000;
 
-/** Resolves with a paused socket. The first proxy, which is the nearest, gets a second and longer try. */
-export async function openConsole(proxies: readonly string[], token: string, signal: AbortSignal): Promise<WebSocket> {
+/** The first proxy, which is the nearest, gets a second and longer try. */
+export async function openConsole(proxies: readonly string[], token: string, signal: AbortSignal): Promise<Duplex> {
   let failure: unknown = 'no console proxy is configured';
   for (const [index, proxy] of [...proxies, ...proxies.slice(0, 1)].entries()) {
     signal.throwIfAborted();
@@ -17,12 +18,12 @@ export async function openConsole(proxies: readonly string[], token: string, sig
     const socket = new WebSocket(`${proxy}/?token=${token}`, 'binary', { handshakeTimeout, perMessageDeflate: false });
     const end = (): void => socket.terminate();
     signal.addEventListener('abort', end, { once: true });
-    // Every error is followed by `close`, which is where it is handled.
+    // Made before the socket opens, so that the greeting is kept. An error before anybody listens must not end the process.
+    const stream = createWebSocketStream(socket).on('error', () => undefined);
     socket.on('error', () => undefined);
-    socket.once('open', () => socket.pause());
     try {
       await once(socket, 'open');
-      return socket;
+      return stream;
     } catch (error) {
       signal.removeEventListener('abort', end);
       failure = error;

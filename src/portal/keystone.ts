@@ -48,7 +48,8 @@ export async function projectToken(portal: Portal, login: Login, project: string
   const known = portal.projectTokens.get(cacheKey(login, project));
   if (known !== undefined) return known;
   const auth = { identity: { methods: ['token'], token: { id: login.token } }, scope: { project: { id: project } } };
-  const { token, content } = await issue(portal, auth).catch(async (error: unknown) => {
+  const issued = portal.userShares(login.user.id, async () => issue(portal, auth));
+  const { token, content } = await issued.catch(async (error: unknown) => {
     if (!isStatus(error, 401, 404)) throw error;
     // Either the project is not hers, or her token was revoked, which this call finds out.
     await projectsOf(portal, login);
@@ -90,12 +91,9 @@ function cacheKey({ user }: Login, project: string): string {
   return `${user.session}/${project}`;
 }
 
-async function ask<T>({ client, settings }: Portal, { token }: Login, call: ApiCall): Promise<T> {
-  return send<T>(
-    client,
-    { service: 'identity', root: settings.api.identity, token },
-    { deadlineMs: DEADLINE_MS, ...call },
-  );
+async function ask<T>({ client, settings, userShares }: Portal, { token, user }: Login, call: ApiCall): Promise<T> {
+  const endpoint = { service: 'identity', root: settings.api.identity, token } as const;
+  return userShares(user.id, async () => send<T>(client, endpoint, { deadlineMs: DEADLINE_MS, ...call }));
 }
 
 async function issue(

@@ -59,7 +59,7 @@ export async function logIn(portal: Portal, request: IncomingMessage): Promise<A
   };
   try {
     const key = device?.id ?? accountKey(domain, user);
-    const login = await attempt(portal, { key, credentials, isAwaited: () => !request.socket.destroyed });
+    const login = await attempt(portal, { key, credentials, request });
     record('ok');
     const cookies = cookiesFor(portal, login, device ?? { account, id: login.user.session });
     return json(200, sessionDocument(portal, login), { 'set-cookie': cookies });
@@ -110,17 +110,18 @@ function credentialsIn(body: string, domains: readonly string[]): Credentials {
 interface Attempt {
   readonly key: string;
   readonly credentials: Credentials;
-  readonly isAwaited: () => boolean;
+  readonly request: IncomingMessage;
 }
 
-async function attempt(portal: Portal, { key, credentials, isAwaited }: Attempt): Promise<Login> {
+async function attempt(portal: Portal, { key, credentials, request }: Attempt): Promise<Login> {
   const withdraw = portal.guesses.begin(key);
   try {
     if ((await guessesEverywhere(portal, key)) > MOST_GUESSES) throw new Refusal('too-many-guesses');
-    const login = await portal.passwordChecks(async () => {
-      if (!isAwaited()) throw new Error('the client gave up while other passwords were checked');
+    const check = async (): Promise<Login> => {
+      if (request.socket.destroyed) throw new Error('the client gave up while other passwords were checked');
       return checkPassword(portal, credentials);
-    });
+    };
+    const login = await portal.addressShares(clientAddress(request), async () => portal.passwordChecks(check));
     withdraw();
     return login;
   } catch (error) {

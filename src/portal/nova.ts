@@ -98,7 +98,7 @@ export async function consoleToken(
   { session, server, protocol, signal }: ConsoleRequest,
 ): Promise<string> {
   if (stateOf(server) !== 'running') throw new Refusal('not-running');
-  return gate.pass(server, async () => askForConsole(session, server, protocol), signal);
+  return gate.pass({ server, userId: session.userId, signal }, async () => askForConsole(session, server, protocol));
 }
 
 async function askForConsole(session: Session, server: Server, protocol: Protocol): Promise<string> {

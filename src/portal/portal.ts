@@ -13,6 +13,8 @@ import { Screens } from './screens.ts';
 import type { OpenScreen } from './screens.ts';
 import { sealer } from './seal.ts';
 import type { Sealer } from './seal.ts';
+import { shares } from './shares.ts';
+import type { Shares } from './shares.ts';
 
 export interface World {
   readonly clock: Clock;
@@ -51,6 +53,10 @@ export interface Portal extends World {
   readonly gate: ConsoleGate;
   /** Password checks are slow, and must leave Keystone's threads to the cloud. */
   readonly passwordChecks: Limiter;
+  /** By client address: its part of `passwordChecks`. */
+  readonly addressShares: Shares;
+  /** By user: calls to the cloud. */
+  readonly userShares: Shares;
   /** By session and project. */
   readonly projectTokens: Expiring<ProjectToken>;
   /** Sessions that were logged out. */
@@ -70,6 +76,8 @@ export function portalOf(settings: PortalSettings, world: World): Portal {
     guesses: new Guesses(clock),
     gate: new ConsoleGate(clock, settings.computeHosts),
     passwordChecks: limiter(4),
+    addressShares: shares(2),
+    userShares: shares(4),
     projectTokens: new Expiring(clock),
     ended: new Expiring(clock),
     elsewhere: new Expiring(clock),

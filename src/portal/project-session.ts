@@ -22,7 +22,10 @@ export async function projectSession(portal: Portal, login: Login, projectId: st
     const root = roots[service];
     if (root === undefined) throw new Error(`the settings have no URL of the ${service} API`);
     const { token } = await projectToken(portal, login, projectId);
-    return send<T>(portal.client, { service, root, token }, { deadlineMs: DEADLINE_MS, ...call });
+    const run = async (): Promise<T> =>
+      send<T>(portal.client, { service, root, token }, { deadlineMs: DEADLINE_MS, ...call });
+    // Other users wait behind a request for a console (console-gate.ts), so it must not wait for this user's other calls.
+    return call.path.endsWith('/remote-consoles') ? run() : portal.userShares(login.user.id, run);
   };
   return {
     projectId,

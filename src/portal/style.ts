@@ -8,6 +8,7 @@ const FRAME = `
 .bar img{width:1.9rem;height:1.9rem}.bar .brand{margin-right:auto;font-size:1.1rem}.who{min-width:0;overflow:hidden;text-overflow:ellipsis;white-space:nowrap}
 .bar button,.tools button,.pupil button{min-height:2rem;padding:.15rem .7rem;font-size:.875rem;white-space:nowrap}
 main.list{padding:2rem 1.5rem 4rem;display:grid;gap:2.25rem;grid-template-columns:minmax(0,1fr)}main.list>.trouble{margin:0}main.list>div:empty{display:none}
+@media (max-width:30rem){.bar .brand:has(+.who){font-size:0}}
 h1:focus,h1:focus-visible{outline:none}
 .course{margin-top:1.5rem}.cards+.course,.course+.course{margin-top:2.5rem}
 .heading{display:flex;flex-wrap:wrap;align-items:center;gap:.6rem;margin-bottom:1rem}.heading>div{margin-right:auto;min-width:0;overflow-wrap:anywhere}.heading h2{font-size:1.4rem}

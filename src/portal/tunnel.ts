@@ -1,7 +1,6 @@
 // The tunnel of an installed SPICE viewer: HTTP CONNECT with a ticket, joined to Nova's SPICE proxy.
 // The viewer opens one tunnel for each channel. Protocol: https://www.spice-space.org/spice-protocol.html
 import type { Duplex } from 'node:stream';
-import { createWebSocketStream } from 'ws';
 import { openConsole } from './console-proxy.ts';
 import type { Portal } from './portal.ts';
 import { Relay } from './relay.ts';
@@ -20,7 +19,7 @@ export function serveTunnel(portal: Portal, client: Client): void {
 async function connect(portal: Portal, { request, socket, head }: Client, relay: Relay): Promise<void> {
   const ticket = ticketOf(portal, request);
   relay.claim(ticket.user, ticket.desktop);
-  const console = createWebSocketStream(await openConsole(portal.settings.consoles.spice, ticket.token, relay.signal));
+  const console = await openConsole(portal.settings.consoles.spice, ticket.token, relay.signal);
   relay.accept();
   socket.write('HTTP/1.1 200 Connection established\r\n\r\n');
   if (head.length > 0) socket.unshift(head);
