@@ -15,7 +15,7 @@ describe('rules over a spec', () => {
   });
 
   it('are all tried here', () => {
-    const texts = ['topology', 'services', 'pacemaker', 'cloud', 'monitoring', 'site', 'swift'].map((room) =>
+    const texts = ['topology', 'services', 'pacemaker', 'cloud', 'monitoring', 'site', 'swift', 'acme'].map((room) =>
       readFileSync(new URL(`rules-${room}.test.ts`, import.meta.url), 'utf8'),
     );
     const tried = new Set(Array.from(texts.join('').matchAll(/rule: '([^']+)'/g), ([, rule]) => `spec.${rule ?? ''}`));
