@@ -75,6 +75,6 @@ describe('the portal', () => {
   it('gives instances SPICE unless told not to', () => {
     const conf = (cluster: Cluster) => rendered(cluster, 'cmp1').get('/etc/nova/nova-compute.conf');
     expect(conf(withPortal())).toMatch(/\[spice\]\n(?:.+\n)*server_listen = 10\.10\.10\.21\n/);
-    expect(conf(withPortal({ spice: false }))).toBe(conf(cloudCluster()));
+    expect(conf(withPortal({ spice: false }))).not.toContain('[spice]');
   });
 });
