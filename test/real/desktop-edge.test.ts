@@ -60,7 +60,8 @@ describe.skipIf(TWINS === undefined)('desktops', { timeout: 30 * MINUTES }, () =
 
   it('edge: logs the real address, and takes PROXY headers from the listed one only', async () => {
     const user = `nobody-${Date.now()}`;
-    const attempt = (who: string): string => `${LOG_IN} -d '{"user":"${user}-${who}","domain":"Default","password":"x"}'`;
+    const attempt = (who: string): string =>
+      `${LOG_IN} -d '{"user":"${user}-${who}","domain":"Default","password":"x"}'`;
     const proxy = '--haproxy-clientip 198.51.100.7';
     expect(await curl(`${attempt('direct')} -H 'X-Forwarded-For: 198.51.100.9'`)).toMatch(/^HTTP\/1.1 401/);
     const fromHost = async (host: string, address: string, more: string): Promise<string> =>
@@ -128,7 +129,9 @@ done`,
       string,
       string
     >;
-    const entered = await curl(`${LOG_IN} -d '${JSON.stringify({ user: 'anna', domain: 'Default', password: users['Default/anna'] })}'`);
+    const entered = await curl(
+      `${LOG_IN} -d '${JSON.stringify({ user: 'anna', domain: 'Default', password: users['Default/anna'] })}'`,
+    );
     const headers = `-H 'Origin: ${ORIGIN}' -H 'Cookie: ${/__Host-session=[^;]+/.exec(entered)?.[0]}'`;
     const list = JSON.parse(
       (await curl(`${headers} ${ORIGIN}/api/desktops`)).split('\r\n\r\n')[1] ?? '',
