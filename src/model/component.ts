@@ -299,6 +299,8 @@ export interface Component {
   readonly when?: (cluster: Cluster) => boolean;
   /** Debian packages; installed in one transaction per host before anything is configured. */
   readonly packages?: readonly string[];
+  /** On each of its hosts, before that transaction: an installation that needs a check first. */
+  readonly beforePackages?: readonly Resource[];
   /** Packages of others that Debian does not install beside these. */
   readonly conflicts?: readonly string[];
   /** It needs of the kernel what containers do not have: twins of its hosts are given one of their own. */

@@ -18,7 +18,7 @@ interface Server {
 }
 
 function plan(desktop: string, server: Server) {
-  const text = `courses: { algo: { students: [anna], until: 2099-01-01, instances: { d: { image: i, flavor: f, networks: [n], desktop: ${desktop} } } } }`;
+  const text = `courses: { algo: { students: [anna], until: 2099-01-01, instances: { d: { image: i, flavor: f, networks: [n]${desktop && `, desktop: ${desktop}`} } } } }`;
   const files = [parseCloudFile(text, 'cloud.yaml').file ?? expect.unreachable(text)];
   const wanted = wantedObjects({ files, networks: [], today: '' }).filter(({ kind }) => kind === 'instance');
   const marks = desktopOf(server as unknown as RawInstance);
@@ -69,8 +69,12 @@ it("marks and unmarks an existing instance, and keeps its user's tags and metada
   expect(plan('false', server)).toEqual([]);
 });
 
-it('leaves the tag of an instance that hastack did not make', () => {
-  expect(plan('false', { tags: ['hastack_desktop'], metadata: {}, made: false })).toEqual([]);
+it('unmarks an instance that hastack did not make only when told to', () => {
+  const marked = { tags: ['hastack_desktop'], metadata: {} };
+  const unmark = [expect.objectContaining({ fields: [{ field: 'desktop', from: {}, to: null }] })];
+  expect(plan('', marked)).toEqual(unmark);
+  expect(plan('', { ...marked, made: false })).toEqual([]);
+  expect(plan('false', { ...marked, made: false })).toEqual(unmark);
 });
 
 it('goes on when Nova refuses in this state, and says so', async () => {

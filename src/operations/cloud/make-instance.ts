@@ -60,7 +60,7 @@ export async function setPower(making: Making, id: string, power: 'on' | 'off'):
 
 function serverBody({ ids, mark }: Making, object: WantedObject): unknown {
   const { image, flavor, networks, securityGroups, volume, userData, properties } = object.once ?? {};
-  const { desktop } = object.fields;
+  const { desktop = null } = object.fields;
   const source = ids.get('image', keyOf(textIn(image)), object);
   // Nova takes an id in place of the name, which users can change.
   const group = (name: string): string => ids.find('security group', `${outerKey(object.key)}/${keyOf(name)}`) ?? name;
@@ -77,7 +77,7 @@ function serverBody({ ids, mark }: Making, object: WantedObject): unknown {
       : { security_groups: textsIn(securityGroups).map((name) => ({ name: group(name) })) }),
     ...(typeof userData === 'string' ? { user_data: Buffer.from(userData).toString('base64') } : {}),
     metadata: { ...propertiesIn(properties), ...desktopMetadata(desktop), [NAMED]: ownName(object.key) },
-    tags: [mark.tag, ...(desktop === undefined ? [] : [DESKTOP_TAG])],
+    tags: [mark.tag, ...(desktop === null ? [] : [DESKTOP_TAG])],
   };
 }
 

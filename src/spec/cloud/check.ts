@@ -86,7 +86,7 @@ function desktopsWithoutPortal(
   objects: readonly WantedObject[],
   services: Cluster['services'] | undefined,
 ): readonly Finding[] {
-  const first = objects.find(({ fields }) => 'desktop' in fields);
+  const first = objects.find(({ fields }) => (fields['desktop'] ?? null) !== null);
   if (first === undefined || services === undefined || DESKTOPS in services) return [];
   return [
     finding({

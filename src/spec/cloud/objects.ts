@@ -203,7 +203,8 @@ function instanceObjects({ path, key, content }: Project, { keys }: Around): rea
 
 /** As texts, which Nova's metadata are. `path`: of its project or course. */
 function desktopField(desktop: NonNullable<ProjectSpec['instances']>[string]['desktop'], path: SpecPath): Fields {
-  if (desktop === undefined || desktop === false) return {};
+  if (desktop === undefined) return {};
+  if (desktop === false) return { desktop: null };
   const stopAfter = desktop === true ? undefined : desktop.stopAfter;
   return {
     desktop: {
