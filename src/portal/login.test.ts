@@ -82,6 +82,7 @@ describe('log-in', () => {
       [],
       { ...anna, password: '' },
       { ...anna, user: {} },
+      { ...anna, user: '\uD800' },
       { ...anna, domain: 'heat' },
       'x'.repeat(9000),
     ])

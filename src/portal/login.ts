@@ -90,21 +90,17 @@ export async function logOut(portal: Portal, request: IncomingMessage): Promise<
 function credentialsIn(body: string, domains: readonly string[]): Credentials {
   try {
     const { user, password, domain = domains[0] } = JSON.parse(body) as Readonly<Record<string, unknown>>;
-    const name = typeof user === 'string' ? user.trim() : '';
-    // An LDAP bind with an empty password is anonymous, and succeeds.
-    const hasPassword = typeof password === 'string' && password !== '';
-    if (
-      name !== '' &&
-      name.length <= LONGEST_NAME &&
-      hasPassword &&
-      typeof domain === 'string' &&
-      domains.includes(domain)
-    )
-      return { user: name, password, domain };
+    const isValid = isText(user) && user.length <= LONGEST_NAME && isText(password) && isText(domain);
+    if (isValid && domains.includes(domain)) return { user: user.trim(), password, domain };
   } catch {
     // Refused below. The parser's message could quote the password.
   }
   throw new Refusal('bad-request');
+}
+
+/** An LDAP bind with an empty password is anonymous and succeeds, and Keystone fails on half a surrogate pair. */
+function isText(value: unknown): value is string {
+  return typeof value === 'string' && /^\P{Cs}+$/u.test(value);
 }
 
 interface Attempt {

@@ -48,7 +48,9 @@ export async function portalWorld() {
     vnc,
     'qemu-system-x86_64',
     ...`-m 32 -nodefaults -vga std -drive file=${file('disk')},format=raw -serial file:${file('serial')}`.split(' '),
-    ...`-vnc 127.0.0.1:${vnc.port - 5900} -spice addr=127.0.0.1,port=${spice.port},disable-ticketing=on`.split(' '),
+    ...`-vnc 127.0.0.1:${vnc.port - 5900},connections=500 -spice addr=127.0.0.1,port=${spice.port},disable-ticketing=on`.split(
+      ' ',
+    ),
   );
   writeFileSync(file('tokens'), '');
   await start(
