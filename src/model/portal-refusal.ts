@@ -11,6 +11,7 @@ export const PORTAL_REFUSALS = {
   'not-running': 409,
   conflict: 409,
   'no-image': 409,
+  'has-snapshots': 409,
   'no-viewer': 409,
   'too-many-guesses': 429,
   'too-many-screens': 429,

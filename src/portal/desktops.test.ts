@@ -64,6 +64,19 @@ describe('desktops', () => {
     expect(p.cloud.actions.every(({ user }) => user === 'teacher')).toBe(true);
   });
 
+  it('are not reset if their root volume has snapshots, or cannot be told from another', async () => {
+    await using p = await twoPortals();
+    const [cookie, path] = [await p.a.logIn('anna'), desktopPath(refOf(p.cloud.servers[0]), 'reset')];
+    p.cloud.snapshots = [{ volume_id: 'root' }];
+    expect(await (await p.a.post(path, cookie)).json()).toEqual({ error: 'has-snapshots' });
+    p.cloud.snapshots = [{ volume_id: 'data' }];
+    p.cloud.attachments.push({ volumeId: 'iso', device: '/dev/sda' });
+    expect(await (await p.a.post(path, cookie)).json()).toEqual({ error: 'no-image' });
+    expect(p.cloud.actions).toEqual([]);
+    p.cloud.attachments.pop();
+    expect((await p.a.post(path, cookie)).status).toBe(202);
+  });
+
   it('are not reset by a link or by a page of another site', async () => {
     await using p = await twoPortals();
     const [cookie, path] = [await p.a.logIn('anna'), desktopPath(refOf(p.cloud.servers[0]), 'reset')];

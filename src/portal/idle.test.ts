@@ -49,6 +49,17 @@ describe('idle desktops', () => {
     expect(await check(p)).toEqual([due.id]);
   });
 
+  it('are not those whose student waits for a screen that fails; another student cannot keep one running', async () => {
+    await using p = await twoPortals();
+    for (const server of p.cloud.servers) server.metadata = HALF_HOUR;
+    p.skip(3_600_000);
+    p.cloud.onConsole = async (token) => void p.cloud.consoles.delete(token);
+    const cookie = await p.a.logIn('anna');
+    await expect(p.a.screen(refOf(p.cloud.servers[0]), cookie)).rejects.toThrow('502');
+    await expect(p.a.screen(refOf(p.cloud.servers[1]), cookie)).rejects.toThrow('404');
+    expect(await check(p)).toEqual([p.cloud.servers[1].id]);
+  });
+
   it('keep running while a portal is silent', async () => {
     await using p = await twoPortals();
     p.cloud.servers[0].metadata = HALF_HOUR;

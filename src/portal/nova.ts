@@ -137,15 +137,25 @@ async function actionBody(session: Session, server: Server, action: DesktopActio
 }
 
 async function imageOfRootVolume(session: Session, server: Server): Promise<string> {
-  type Attachments = { readonly volumeAttachments: readonly { readonly volumeId: string; readonly device?: string }[] };
+  const id = await rootVolumeOf(session, server);
+  // Cinder re-images a volume that has snapshots, and so destroys them. On NFS the volume is then corrupt too.
+  const { snapshots } = await session.request<{ readonly snapshots: readonly unknown[] }>('volume', {
+    path: `/snapshots?volume_id=${id}`,
+  });
+  if (snapshots.length > 0) throw new Refusal('has-snapshots');
   type Volume = { readonly volume: { readonly volume_image_metadata?: { readonly image_id?: string } } };
-  const path = `/servers/${server.id}/os-volume_attachments`;
-  const { volumeAttachments } = await session.request<Attachments>('compute', { path, version: VERSION });
-  // Only administrators are told the root device. Nova gives it the first name.
-  const root = volumeAttachments.find(({ device = '' }) => /^\/dev\/[vsh]da$/.test(device));
-  if (root === undefined) throw new Refusal('no-image');
-  const { volume } = await session.request<Volume>('volume', { path: `/volumes/${root.volumeId}` });
+  const { volume } = await session.request<Volume>('volume', { path: `/volumes/${id}` });
   const image = volume.volume_image_metadata?.image_id;
   if (image === undefined) throw new Refusal('no-image');
   return image;
+}
+
+/** Only administrators are told the root device. It is the first one of its bus, so two buses leave it unknown. */
+async function rootVolumeOf(session: Session, server: Server): Promise<string> {
+  type Attachments = { readonly volumeAttachments: readonly { readonly volumeId: string; readonly device?: string }[] };
+  const path = `/servers/${server.id}/os-volume_attachments`;
+  const { volumeAttachments } = await session.request<Attachments>('compute', { path, version: VERSION });
+  const [root, other] = volumeAttachments.filter(({ device = '' }) => /^\/dev\/[vsh]da$/.test(device));
+  if (root === undefined || other !== undefined) throw new Refusal('no-image');
+  return root.volumeId;
 }

@@ -40,7 +40,12 @@ export class Screens {
 
   remove(connection: Connection): void {
     this.#connections.delete(connection);
-    if (connection.beat !== undefined) this.#lastUsed.set(connection.desktop, this.#clock.monotonic());
+    if (connection.beat !== undefined) this.touch(connection.desktop);
+  }
+
+  /** Counts as use: someone who may see the desktop has just had its screen, or is waiting for it. */
+  touch(desktop: string): void {
+    this.#lastUsed.set(desktop, this.#clock.monotonic());
   }
 
   all(): readonly Connection[] {

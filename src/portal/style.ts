@@ -34,7 +34,8 @@ const DESKTOPS = `
 .desktop button.main{margin-top:auto;min-height:2.75rem}.actions{display:flex;flex-wrap:wrap;gap:.4rem}.desktop .actions button{flex:1;font-size:.875rem;padding:.3rem .5rem;white-space:nowrap}
 .desktop button.plain{font-size:.85rem;font-weight:400;align-self:center}
 .class{display:grid;gap:.75rem;grid-template-columns:repeat(auto-fill,minmax(min(100%,16rem),1fr))}
-.pupil{padding:.85rem 1rem;display:grid;grid-template-columns:3rem minmax(0,1fr);gap:.6rem .8rem;align-items:center;align-content:space-between;overflow-wrap:anywhere}.pupil .actions{grid-column:1/-1}.pupil .actions button{flex:1;padding:.15rem .4rem}
+.pupil{padding:.85rem 1rem;display:grid;grid-template-columns:3rem minmax(0,1fr);grid-template-rows:auto 1fr auto;gap:.3rem .8rem;align-items:start;overflow-wrap:anywhere}
+.pupil .head{margin:0;justify-content:space-between}.pupil .monitor{margin-top:.2rem}.pupil :is(.actions,.using){grid-column:1/-1}.pupil .using{color:var(--accent)}.pupil .actions button{flex:1;padding:.15rem .4rem}
 dialog{border:1px solid var(--line);color:inherit;width:28rem;overflow-wrap:anywhere}dialog::backdrop{background:rgb(10 15 20/.55)}dialog form{display:grid;gap:.9rem}dialog .actions{justify-content:flex-end}
 `;
 

@@ -2,6 +2,7 @@
 // The viewer opens one tunnel for each channel. Protocol: https://www.spice-space.org/spice-protocol.html
 import type { Duplex } from 'node:stream';
 import { openConsole } from './console-proxy.ts';
+import { delayLastByte } from './last-byte.ts';
 import type { Portal } from './portal.ts';
 import { Relay } from './relay.ts';
 import type { Client } from './relay.ts';
@@ -28,7 +29,7 @@ async function connect(portal: Portal, { request, socket, head }: Client, relay:
   socket.pipe(console);
   socket.write(await relay.greeting(console));
   for (const event of ['error', 'end']) console.on(event, () => relay.close('console closed'));
-  console.pipe(socket);
+  console.pipe(delayLastByte(portal.clock)).pipe(socket);
   // Every other channel needs the main one, so that one stands for the viewer.
   if ((await channel) === MAIN_CHANNEL) relay.opened(ticket.projectName, () => undefined);
 }

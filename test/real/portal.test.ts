@@ -212,6 +212,29 @@ describe.skipIf(TWINS === undefined)('the desktop portal', () => {
     await teacher.page.close();
   });
 
+  it('refuses to reset a desktop whose volume has a snapshot', async () => {
+    const cinder = await room.sessionIn(room.hers.project);
+    const [volume] = (await cinder.request<{ volumes: { id: string }[] }>('volume', { path: '/volumes' })).volumes;
+    const body = { snapshot: { volume_id: volume?.id, force: true } };
+    const { snapshot } = await cinder.request<{ snapshot: { id: string } }>('volume', {
+      method: 'POST',
+      path: '/snapshots',
+      body,
+    });
+    const statuses = async () =>
+      (await cinder.request<{ snapshots: { status: string }[] }>('volume', { path: '/snapshots' })).snapshots.map(
+        ({ status }) => status,
+      );
+    try {
+      await expect.poll(statuses, SLOWLY).toEqual(['available']);
+      expect(await statusOf(await cookieOf(anna), desktopPath(room.hers, 'reset'), '-d', '')).toBe(409);
+      expect(await novaSays(room.hers)).toBe('ACTIVE');
+    } finally {
+      await cinder.request('volume', { method: 'DELETE', path: `/snapshots/${snapshot.id}` });
+      await expect.poll(statuses, SLOWLY).toEqual([]);
+    }
+  });
+
   it.each([
     ['Restart', 'Restart', 'reboot'],
     ['Reset', 'Erase and reset', 'rebuild'],

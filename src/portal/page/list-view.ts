@@ -137,9 +137,10 @@ function studentCard(view: View, desktop: Desktop): Element {
     h(
       'div',
       {},
-      h('h3', {}, student, h('span', { class: 'soft small' }, ` ${name}`)),
-      h('p', { class: 'soft small' }, stateChip(t, state), viewers.length > 0 && ` ${t.inUseBy(viewers.join(', '))}`),
+      h('div', { class: 'head' }, h('h3', {}, student), stateChip(t, state)),
+      h('p', { class: 'soft small' }, name),
     ),
+    h('p', { class: 'soft small using' }, viewers.length > 0 && t.inUseBy(viewers.join(', '))),
     h(
       'div',
       { class: 'actions' },

@@ -43,7 +43,7 @@ export const EN = {
     stop: 'Unsaved work is lost. Saved files are kept.',
     restart: 'Unsaved work is lost. Saved files are kept.',
     reset:
-      'All files and programs on its system disk are erased, and the original system is installed again. This cannot be undone.',
+      'All its files and programs are erased, and the original system is installed again. Only additional volumes are kept. This cannot be undone.',
   },
   eraseAndReset: 'Erase and reset',
   cancel: 'Cancel',
@@ -95,6 +95,7 @@ export const EN = {
     'not-running': 'The desktop is not running.',
     conflict: 'The desktop is locked or busy. Try again in a moment.',
     'no-image': 'The desktop cannot be reset from its original image. Tell your administrator.',
+    'has-snapshots': 'A reset would destroy the snapshots of this desktop. Have them deleted first.',
     'no-viewer': 'This desktop cannot use an installed viewer yet. Shut it down and start it again.',
     'too-many-guesses': 'Too many wrong passwords for this account. Try again in 15 minutes.',
     'too-many-screens': 'You have too many screens open. Close some of them.',

@@ -50,6 +50,12 @@ export async function fakeCloud(clock: Clock) {
     /** Console tokens, and their instance. */
     consoles: new Map<string, string>(),
     actions: [] as { id: string; user: string; body: unknown }[],
+    /** Of every instance. */
+    attachments: [
+      { volumeId: 'data', device: '/dev/vdb' },
+      { volumeId: 'root', device: '/dev/vda' },
+    ],
+    snapshots: [] as { volume_id: string }[],
     passwordChecks: 0,
     isDown: false,
     onConsole: async (_token: string, _server: FakeServer, _protocol: string): Promise<void> => undefined,
@@ -84,6 +90,8 @@ export async function fakeCloud(clock: Clock) {
     if (pathname === '/auth/projects')
       return [200, { projects: cloud.members[caller.user]?.map((id) => ({ id, enabled: true })) }];
     if (pathname.endsWith('/volumes/root')) return [200, { volume: { volume_image_metadata: { image_id: 'xfce' } } }];
+    if (pathname.endsWith('/snapshots'))
+      return [200, { snapshots: cloud.snapshots.filter((each) => each.volume_id === searchParams.get('volume_id')) }];
     const isAdmin = caller.project === 'admin';
     if (pathname === '/servers/detail') {
       const all = isAdmin && searchParams.has('all_tenants');
@@ -95,16 +103,7 @@ export async function fakeCloud(clock: Clock) {
     if (found === undefined) return [404];
     if (part === undefined) return [200, { server: found }];
     if (part === 'remote-consoles') return newConsole(found, body.remote_console.protocol);
-    if (part === 'os-volume_attachments')
-      return [
-        200,
-        {
-          volumeAttachments: [
-            { volumeId: 'data', device: '/dev/vdb' },
-            { volumeId: 'root', device: '/dev/vda' },
-          ],
-        },
-      ];
+    if (part === 'os-volume_attachments') return [200, { volumeAttachments: cloud.attachments }];
     cloud.actions.push({ id, user: caller.user, body });
     if ('os-start' in body) found.status = 'ACTIVE';
     if ('os-stop' in body) found.status = 'SHUTOFF';

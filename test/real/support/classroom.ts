@@ -6,6 +6,7 @@ import { parse } from 'yaml';
 import { consoleRun } from '../../../src/lab/console.ts';
 import { inLab } from '../../../src/lab/namespace.ts';
 import type { DesktopRef } from '../../../src/model/portal.ts';
+import { openSession } from '../../../src/openstack/session.ts';
 import type { Service } from '../../../src/openstack/session.ts';
 import { openBrowser } from '../../support/chromium.ts';
 import { visit } from '../../support/portal-visitor.ts';
@@ -32,7 +33,7 @@ export async function classroom() {
   };
   const slapds = HOSTS.map((host) => new Slapd(async (text, timeout) => on(host, text, timeout)));
   await Promise.all(slapds.map(async (slapd) => slapd.startWith(dirname(SPEC))));
-  const { admin } = await apiOf(lab);
+  const { admin, client: http, login } = await apiOf(lab);
   const idOf = async (service: Service, path: string, key: string): Promise<string> => {
     const [found] = (await admin.request<Record<string, { id: string }[]>>(service, { path }))[key] ?? [];
     if (found === undefined) throw new Error(`${path} lists nothing`);
@@ -67,6 +68,14 @@ export async function classroom() {
     his,
     client,
     browser,
+    /** As the teacher, who is a member of every student's project. */
+    sessionIn: async (id: string) =>
+      openSession(http, {
+        url: login.url,
+        user: 'teacher',
+        password: passwords['Default/teacher'] ?? '',
+        project: { id },
+      }),
     /** Logs in with one of the cloud's own accounts. */
     async enter(user: string): Promise<Visitor> {
       const visitor = await visit(browser, ORIGIN);
