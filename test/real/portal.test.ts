@@ -7,7 +7,7 @@ import { DESKTOP_ACTIONS, DESKTOP_METADATA, PORTAL_ROUTES, desktopPath } from '.
 import type { DesktopRef } from '../../src/model/portal.ts';
 import { MOST_GUESSES } from '../../src/portal/guesses.ts';
 import { sealer } from '../../src/portal/seal.ts';
-import { spiceScreenshot, visit } from '../support/portal-visitor.ts';
+import { spiceScreenshot, spiceStays, visit } from '../support/portal-visitor.ts';
 import type { Visitor } from '../support/portal-visitor.ts';
 import { HOSTS, ORIGIN, classroom } from './support/classroom.ts';
 import type { Classroom } from './support/classroom.ts';
@@ -26,6 +26,8 @@ const UPGRADE = [
 
 let room: Classroom;
 let anna: Visitor;
+/** It and `stopAfter` need more than a minute, during which other steps run. */
+let viewer: { readonly stays: Promise<boolean>; useOldTicket(): Promise<number> } | undefined;
 
 type Pixel = readonly number[] | undefined;
 
@@ -69,6 +71,17 @@ async function novaSays({ id }: DesktopRef): Promise<string> {
     .status;
 }
 
+async function setStopAfter(seconds?: string): Promise<void> {
+  const body = { meta: { [DESKTOP_METADATA.stopAfter]: seconds } };
+  for (const { id } of [room.hers, room.his]) {
+    const path = `/servers/${id}/metadata/${DESKTOP_METADATA.stopAfter}`;
+    await room.admin.request(
+      'compute',
+      seconds === undefined ? { method: 'DELETE', path } : { method: 'PUT', path, body },
+    );
+  }
+}
+
 /** The servers whose portal has logged this since the test's step began. */
 async function portalsThatLogged(pattern: string, since: number): Promise<readonly string[]> {
   const script = `journalctl -u hastack-portal -o cat --since @${Math.floor(since / 1000)} | grep -c '${pattern}' || true`;
@@ -85,8 +98,9 @@ describe.skipIf(TWINS === undefined)('the desktop portal', () => {
     await anna.press(/^(Open|Start and open): desk/);
     await anna.picture();
     say(`log-in to picture: ${((performance.now() - began) / 1000).toFixed(1)} s`);
+    await setStopAfter('60');
   });
-  afterAll(async () => room?.close());
+  afterAll(async () => setStopAfter().finally(async () => room.close()));
 
   it('lets a campus student type on her desktop, and shows her no other', async () => {
     await openHers();
@@ -100,15 +114,14 @@ describe.skipIf(TWINS === undefined)('the desktop portal', () => {
     const keys = await openHers();
     await anna.press('Desktops');
     const file = await anna.viewerFile();
-    const issued = performance.now();
     expect(await keysOn(await spiceScreenshot(file, room.client))).toBe(keys);
     const proxy = /^proxy=(.*:443)$/m.exec(file)?.[1] ?? '';
     const tunnel = async (through: string, port = 5900) =>
       room.curl('--proxytunnel', '--noproxy', '', '--proxy', through, `http://desk.example.org:${port}`);
     expect(await tunnel(proxy, 443)).toBe(403);
     expect(await tunnel(proxy.replace('ticket:', 'ticket:AAAA'))).toBe(407);
-    await systemClock.sleep(Math.max(0, issued + MINUTES - performance.now()));
-    expect(await tunnel(proxy)).toBe(407);
+    viewer = { stays: spiceStays(await anna.viewerFile(), room.client, 75), useOldTicket: async () => tunnel(proxy) };
+    await openHers();
   });
 
   it("gives her no route to another's desktop", async () => {
@@ -155,6 +168,75 @@ describe.skipIf(TWINS === undefined)('the desktop portal', () => {
     await anna.page.getByText('Also viewing').waitFor({ state: 'detached' });
   });
 
+  it('keeps the SPICE client connected, and refuses its ticket after a minute', async () => {
+    expect(await viewer?.stays).toBe(true);
+    expect(await viewer?.useOldTicket()).toBe(407);
+  });
+
+  it('stops the idle desktop, and not the one with an open screen', async () => {
+    await expect.poll(async () => novaSays(room.his), SLOWLY).toBe('SHUTOFF');
+    expect(await novaSays(room.hers)).toBe('ACTIVE');
+    await setStopAfter('86400');
+  });
+
+  it('refuses to reset a desktop whose volume has a snapshot', async () => {
+    const cinder = await room.sessionIn(room.hers.project);
+    const [volume] = (await cinder.request<{ volumes: { id: string }[] }>('volume', { path: '/volumes' })).volumes;
+    const body = { snapshot: { volume_id: volume?.id, force: true } };
+    const { snapshot } = await cinder.request<{ snapshot: { id: string } }>('volume', {
+      method: 'POST',
+      path: '/snapshots',
+      body,
+    });
+    const statuses = async () =>
+      (await cinder.request<{ snapshots: { status: string }[] }>('volume', { path: '/snapshots' })).snapshots.map(
+        ({ status }) => status,
+      );
+    try {
+      await expect.poll(statuses, SLOWLY).toEqual(['available']);
+      expect(await statusOf(await cookieOf(anna), desktopPath(room.hers, 'reset'), '-d', '')).toBe(409);
+      expect(await novaSays(room.hers)).toBe('ACTIVE');
+    } finally {
+      await cinder.request('volume', { method: 'DELETE', path: `/snapshots/${snapshot.id}` });
+      await expect.poll(statuses, SLOWLY).toEqual([]);
+    }
+  });
+
+  it.each([
+    ['Reset', 'Erase and reset', 'rebuild'],
+    ['Restart', 'Restart', 'reboot'],
+  ])('carries out her %s', async (button, confirmation, action) => {
+    await openHers();
+    await anna.press('Desktops');
+    await anna.press(new RegExp(`^${button}: `));
+    await anna.confirm(confirmation);
+    const lastAction = async () =>
+      (
+        await room.admin.request<{ instanceActions: unknown[] }>('compute', {
+          path: `/servers/${room.hers.id}/os-instance-actions`,
+        })
+      ).instanceActions[0];
+    await expect.poll(lastAction, SLOWLY).toMatchObject({ action });
+    await expect.poll(async () => novaSays(room.hers), SLOWLY).toBe('ACTIVE');
+    expect(await lastAction()).toMatchObject({ action, message: null });
+    expect(await openHers()).toBe(3);
+  });
+
+  it('lets the teacher shut down and start the class, and her screen follows', async () => {
+    await openHers();
+    const teacher = await room.enter('teacher');
+    await teacher.sees('2 desktops');
+    await teacher.press(/^Shut down all/);
+    await teacher.confirm('Shut down all');
+    await anna.sees('This desktop is off.');
+    await expect.poll(async () => teacher.page.locator('.monitor.off').count(), SOON).toBe(2);
+    await teacher.press(/^Start all/);
+    await teacher.sees('2 running');
+    expect(await expectTyping(anna)).toBe(3);
+    expect(await novaSays(room.his)).toBe('ACTIVE');
+    await teacher.page.close();
+  });
+
   it('brings her screen back when her portal is killed', async () => {
     if (anna.page.url().includes(room.hers.id)) await anna.press('Desktops');
     const since = Date.now();
@@ -182,77 +264,6 @@ describe.skipIf(TWINS === undefined)('the desktop portal', () => {
     } finally {
       await Promise.all(room.slapds.map(async (slapd) => slapd.restore()));
     }
-  });
-
-  it('stops the idle desktop, and not the one with an open screen', async () => {
-    await openHers();
-    const paths = [room.hers, room.his].map(({ id }) => `/servers/${id}/metadata/${DESKTOP_METADATA.stopAfter}`);
-    const body = { meta: { [DESKTOP_METADATA.stopAfter]: '60' } };
-    for (const path of paths) await room.admin.request('compute', { method: 'PUT', path, body });
-    try {
-      await expect.poll(async () => novaSays(room.his), SLOWLY).toBe('SHUTOFF');
-      await expectTyping(anna);
-    } finally {
-      for (const path of paths) await room.admin.request('compute', { method: 'DELETE', path });
-    }
-  });
-
-  it('lets the teacher shut down and start the class, and her screen follows', async () => {
-    await openHers();
-    const teacher = await room.enter('teacher');
-    await teacher.sees('2 desktops');
-    await teacher.press(/^Shut down all/);
-    await teacher.confirm('Shut down all');
-    await anna.sees('This desktop is off.');
-    await expect.poll(async () => teacher.page.locator('.monitor.off').count(), SOON).toBe(2);
-    await teacher.press(/^Start all/);
-    await teacher.sees('2 running');
-    expect(await expectTyping(anna)).toBe(3);
-    expect(await novaSays(room.his)).toBe('ACTIVE');
-    await teacher.page.close();
-  });
-
-  it('refuses to reset a desktop whose volume has a snapshot', async () => {
-    const cinder = await room.sessionIn(room.hers.project);
-    const [volume] = (await cinder.request<{ volumes: { id: string }[] }>('volume', { path: '/volumes' })).volumes;
-    const body = { snapshot: { volume_id: volume?.id, force: true } };
-    const { snapshot } = await cinder.request<{ snapshot: { id: string } }>('volume', {
-      method: 'POST',
-      path: '/snapshots',
-      body,
-    });
-    const statuses = async () =>
-      (await cinder.request<{ snapshots: { status: string }[] }>('volume', { path: '/snapshots' })).snapshots.map(
-        ({ status }) => status,
-      );
-    try {
-      await expect.poll(statuses, SLOWLY).toEqual(['available']);
-      expect(await statusOf(await cookieOf(anna), desktopPath(room.hers, 'reset'), '-d', '')).toBe(409);
-      expect(await novaSays(room.hers)).toBe('ACTIVE');
-    } finally {
-      await cinder.request('volume', { method: 'DELETE', path: `/snapshots/${snapshot.id}` });
-      await expect.poll(statuses, SLOWLY).toEqual([]);
-    }
-  });
-
-  it.each([
-    ['Restart', 'Restart', 'reboot'],
-    ['Reset', 'Erase and reset', 'rebuild'],
-  ])('carries out her %s', async (button, confirmation, action) => {
-    await openHers();
-    await anna.press('Desktops');
-    await anna.press(new RegExp(`^${button}: `));
-    await anna.confirm(confirmation);
-    const lastAction = async () =>
-      (
-        await room.admin.request<{ instanceActions: unknown[] }>('compute', {
-          path: `/servers/${room.hers.id}/os-instance-actions`,
-        })
-      ).instanceActions[0];
-    await expect.poll(lastAction, SLOWLY).toMatchObject({ action });
-    await expect.poll(async () => novaSays(room.hers), SLOWLY).toBe('ACTIVE');
-    expect(await lastAction()).toMatchObject({ action, message: null });
-    expect(await openHers()).toBe(3);
   });
 
   it('refuses her cookie after she has logged out', async () => {

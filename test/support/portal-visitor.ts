@@ -66,25 +66,34 @@ interface SpiceClient {
   readonly netnsPath?: string;
 }
 
-/** spicy-screenshot with the settings of a .vv file. It trusts only the system's CAs, so it gets its own mounts. */
-export async function spiceScreenshot(
-  file: string,
-  { directory, caFile, hostsFile = '/etc/hosts', netnsPath }: SpiceClient,
-) {
-  const value = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(file)?.[1] ?? '';
-  const output = join(directory, 'spice.ppm');
-  const script =
-    'mount --bind "$1" /etc/ssl/certs/ca-certificates.crt; mount --bind "$2" /etc/hosts; shift 2; exec "$@"';
-  const client = ['spicy-screenshot', '-h', value('host'), '-p', value('port'), '-o', output];
-  const enter = netnsPath === undefined ? [] : ['nsenter', `--net=${netnsPath}`];
-  await promisify(execFile)('unshare', ['--mount', 'sh', '-ec', script, 'sh', caFile, hostsFile, ...enter, ...client], {
-    env: { ...process.env, SPICE_PROXY: value('proxy') },
-    timeout: 60_000,
-  });
+/** Whether a stock client is still connected after this long. QEMU drops one that misses a ping after 60 s. */
+export async function spiceStays(file: string, client: SpiceClient, seconds: number): Promise<boolean> {
+  return runSpiceClient(file, client, ['timeout', '-k', '5', String(seconds), 'spicy-stats']).then(
+    () => false,
+    ({ code }: { readonly code?: number }) => code === 124,
+  );
+}
+
+export async function spiceScreenshot(file: string, client: SpiceClient) {
+  const output = join(client.directory, 'spice.ppm');
+  await runSpiceClient(file, client, ['timeout', '60', 'spicy-screenshot', '-o', output]);
   const bytes = await readFile(output);
   const [head = '', width] = /^P6\s(\d+) \d+\s255\s/.exec(bytes.toString('latin1', 0, 32)) ?? [];
   return (x: number, y: number): number[] => {
     const at = head.length + 3 * (y * Number(width) + x);
     return [...bytes.subarray(at, at + 3)];
   };
+}
+
+/** With the settings of a .vv file. The client trusts only the system's CAs, so it gets its own mounts. */
+async function runSpiceClient(file: string, client: SpiceClient, command: readonly string[]): Promise<void> {
+  const { caFile, hostsFile = '/etc/hosts', netnsPath } = client;
+  const value = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(file)?.[1] ?? '';
+  const script =
+    'mount --bind "$1" /etc/ssl/certs/ca-certificates.crt; mount --bind "$2" /etc/hosts; shift 2; exec "$@"';
+  const enter = netnsPath === undefined ? [] : ['nsenter', `--net=${netnsPath}`];
+  const words = [caFile, hostsFile, ...enter, ...command, '-h', value('host'), '-p', value('port')];
+  await promisify(execFile)('unshare', ['--mount', 'sh', '-ec', script, 'sh', ...words], {
+    env: { ...process.env, SPICE_PROXY: value('proxy') },
+  });
 }
