@@ -1,4 +1,4 @@
-// ACME settings that match the schema and cannot work. phases/acme-vips.ts refuses VIPs that services use.
+// ACME settings that match the schema and cannot work. phases/acme-vips.ts refuses further VIPs that services use.
 import type { Acme } from '../../model/acme.ts';
 import { ACME_PATH, LETS_ENCRYPT } from '../acme.ts';
 import type { Hit, RuleInput } from './rule.ts';
@@ -52,6 +52,8 @@ function vipHits({ spec, cluster }: RuleInput, { acme, name, path }: Listed): re
   }
   if (vip.service !== undefined || !('haproxy' in cluster.services))
     return hit(`HAProxy does not serve the VIP ${name}.`, 'List only VIPs of the load balancers in tls.acme.vips.');
+  if (name === 'internal')
+    return hit('The services trust only the internal CA at the VIP internal.', 'Remove it from tls.acme.vips.');
   if (name === 'public' && spec.tls?.public !== undefined)
     return hit(
       'The public VIP has both your own certificate and ACME.',

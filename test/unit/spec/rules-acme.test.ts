@@ -24,6 +24,7 @@ const CASES: readonly Omit<RuleCase, 'rule'>[] = [
   { why: 'an address as name', edits: [ON, ['cloud.example.org', '192.0.2.1']], line: '192.0.2.1', says: /is an address/, follow: [['192.0.2.1', 'cloud.example.org']] },
   { why: 'an own certificate too', edits: [ON, ['', OWN]], line: 'acme:', says: /both/, follow: [[OWN, '']] },
   { why: 'an unknown VIP', edits: [['', tls(', vips: [pubic]')]], line: 'pubic', says: /no VIP named/, follow: [['pubic', 'public']] },
+  { why: 'the internal VIP', edits: [['', tls(', vips: [public, internal]')]], line: 'acme:', says: /only the internal CA/, follow: [[', internal]', ']']] },
   { why: 'staging', edits: [['', tls(STAGING)]], line: 'staging', says: /Nobody trusts/, follow: [[STAGING, '']] },
 ];
 
@@ -52,8 +53,11 @@ function across(text: string): readonly string[] {
 
 it('refuses a VIP that services use, and another owner of port 80', () => {
   expect(across(GOOD + tls())).toEqual([]);
-  const named = GOOD.replace('10.2.0.10', '10.2.0.10, name: inside.example.org');
-  expect(across(named + tls(', vips: [public, internal]'))).toEqual([expect.stringMatching(/VIP internal, and trust/)]);
+  const named = GOOD.replace(
+    'vips:',
+    'vips:\n  identity: { network: data, address: 10.2.0.20, name: id.example.org }',
+  ).replace('mode: active-active', 'vip: identity');
+  expect(across(named + tls(', vips: [public, identity]'))).toEqual([expect.stringMatching(/VIP identity, and trust/)]);
   const bound = GOOD.replace('config:', 'config:\n  haproxy.cfg: { frontend web: { bind: "10.1.0.10:80" } }');
   expect(across(bound + tls())).toEqual([expect.stringMatching(/Port 80 .* tls\.acme/)]);
 });
