@@ -124,20 +124,31 @@ describe.skipIf(TWINS === undefined)('certificates by ACME', { timeout: 15 * MIN
     expect(await twins.issued()).toBe(before + 1);
   });
 
-  it('outlast a drill and a restore, and reach a replaced host, all without an order', async () => {
+  async function keptThrough(work: () => Promise<unknown>): Promise<void> {
     const [serial, before] = [await served(), await twins.issued()];
-    await hastack('drill --yes', { after: ['certificate-expired'] });
-    const backups = join(twins.lab.stateDir, 'acme-backups');
-    await hastack(`backup --to ${backups}`);
-    await hastack(`restore --yes --from ${backups}`);
-    await rm(backups, { recursive: true });
-    const lost = await holder();
-    await plainly('lab', 'wipe', '--spec', SPEC, lost);
-    await plainly('lab', 'up', SPEC);
-    await hastack(`host replace --yes --old-is-off ${lost}`);
+    await work();
     expect(await Promise.all(BALANCERS.map(twins.loaded))).toEqual([serial, serial]);
     expect(await twins.issued()).toBe(before);
-  });
+  }
+
+  it('reach a replaced host without an order', async () =>
+    keptThrough(async () => {
+      const lost = await holder();
+      await plainly('lab', 'wipe', '--spec', SPEC, lost);
+      await plainly('lab', 'up', SPEC);
+      await hastack(`host replace --yes --old-is-off ${lost}`);
+    }));
+
+  it('outlast a drill, whose probes trust them', async () =>
+    keptThrough(async () => hastack('drill --yes', { after: ['certificate-expired'] })));
+
+  it('outlast a restore', async () =>
+    keptThrough(async () => {
+      const backups = join(twins.lab.stateDir, 'acme-backups');
+      await hastack(`backup --to ${backups}`);
+      await hastack(`restore --yes --from ${backups}`);
+      await rm(backups, { recursive: true });
+    }));
 
   it('are switched off without leaving a key, a unit or port 80 behind', async () => {
     const challenge = `curl -s -m 3 http://${VIP}/.well-known/acme-challenge/token || echo closed`;

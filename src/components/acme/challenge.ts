@@ -27,6 +27,8 @@ export function challengeFrontends(ctx: ClusterContext): readonly HaproxySection
     name: `acme-${name}`,
     lines: [
       ['bind', `${address}:${CHALLENGE_PORT}`],
+      // This port faces the Internet, and shares the global limit with the database and the APIs.
+      ['maxconn', String(Math.ceil(Number(ctx.options('haproxy')['maxConnections'] ?? 20_000) / 20))],
       ...challengeLines(ctx),
       withHttps.has(name)
         ? ['http-request', 'redirect', 'prefix', `https://${dnsName}`]

@@ -61,6 +61,10 @@ it('opens port 80 of the VIP to everybody, and the exchange to members only', ()
   ]);
 });
 
+it("leaves most of HAProxy's connections to the services when port 80 is flooded", () => {
+  expect(resources(acme).get('file:/etc/haproxy/haproxy.cfg')).toContain(String.raw`:80\n    maxconn 1000\n`);
+});
+
 it('has clients trust the internal CA, a private one and the public ones', () => {
   const trusted = (cluster: Cluster): string | undefined =>
     publicAuthorities({ input: { cluster }, context: contextOf(cluster) } as Pick<Run, 'input' | 'context'>);
