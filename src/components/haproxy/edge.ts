@@ -13,6 +13,15 @@ type Line = readonly string[];
 /** Half a year; not for subdomains, which are not ours. */
 const HSTS = 'max-age=15552000';
 
+/** A laptop that was closed says no goodbye: its screen is given up after a minute. */
+const DEAD_CLIENTS: readonly Line[] = [
+  ['option', 'clitcpka'],
+  ['clitcpka-idle', '30s'],
+  ['clitcpka-intvl', '10s'],
+  ['clitcpka-cnt', '3'],
+  ['timeout', 'client-fin', '10s'],
+];
+
 interface Site {
   readonly vip: Vip;
   /** Of the whole HAProxy. */
@@ -40,7 +49,7 @@ export function edgeFrontends(
       ? []
       : [['tcp-request', 'connection', 'expect-proxy', 'layer4', 'if', '{', 'src', ...proxies, '}']];
   // The first is the default.
-  const certificates = [addressCertificate(vip), `haproxy-${vip.name}`];
+  const certificates = ['crt', `${addressCertificate(vip)}.pem`, 'crt', `haproxy-${vip.name}.pem`];
   // The database and the APIs share the global limit: a crowd at the edge must leave them connections.
   const limit = (share: number): Line => ['maxconn', String(Math.ceil(maxConnections * share))];
   return [
@@ -59,22 +68,10 @@ export function edgeFrontends(
       keyword: 'frontend',
       name,
       lines: [
-        [
-          'bind',
-          `${vip.address}:${port}`,
-          'ssl',
-          ...certificates.flatMap((each) => ['crt', `${each}.pem`]),
-          'alpn',
-          'http/1.1',
-        ],
+        ['bind', `${vip.address}:${port}`, 'ssl', ...certificates, 'alpn', 'http/1.1'],
         limit(0.4),
         ...expectProxy,
-        // A laptop that was closed says no goodbye: its screen is given up after a minute.
-        ['option', 'clitcpka'],
-        ['clitcpka-idle', '30s'],
-        ['clitcpka-intvl', '10s'],
-        ['clitcpka-cnt', '3'],
-        ['timeout', 'client-fin', '10s'],
+        ...DEAD_CLIENTS,
         ['http-request', 'set-header', 'X-Forwarded-For', '%[src]'],
         ['http-request', 'set-header', 'X-Forwarded-Proto', 'https'],
         ['http-after-response', 'set-header', 'Strict-Transport-Security', HSTS],

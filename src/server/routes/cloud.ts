@@ -7,12 +7,9 @@ import { NOTHING, route } from '../route.ts';
 import type { Route } from '../route.ts';
 import type { Behind } from './behind.ts';
 
-export function cloudRoutes({
-  cloud,
-  desktops,
-  drains,
-  hosts,
-}: Pick<Behind, 'cloud' | 'desktops' | 'drains' | 'hosts'>): readonly Route[] {
+type Asked = Pick<Behind, 'cloud' | 'desktops' | 'drains' | 'hosts'>;
+
+export function cloudRoutes({ cloud, desktops, drains, hosts }: Asked): readonly Route[] {
   return [
     route({
       method: 'GET',
