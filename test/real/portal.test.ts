@@ -100,7 +100,13 @@ describe.skipIf(TWINS === undefined)('the desktop portal', () => {
     say(`log-in to picture: ${((performance.now() - began) / 1000).toFixed(1)} s`);
     await setStopAfter('60');
   });
-  afterAll(async () => setStopAfter().finally(async () => room.close()));
+  afterAll(async () => {
+    try {
+      await setStopAfter();
+    } finally {
+      await room.close();
+    }
+  });
 
   it('lets a campus student type on her desktop, and shows her no other', async () => {
     await openHers();

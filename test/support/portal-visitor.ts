@@ -66,7 +66,7 @@ interface SpiceClient {
   readonly netnsPath?: string;
 }
 
-/** Whether a stock client is still connected after this long. QEMU drops one that misses a ping after 60 s. */
+/** Whether a stock client is still connected after this long. */
 export async function spiceStays(file: string, client: SpiceClient, seconds: number): Promise<boolean> {
   return runSpiceClient(file, client, ['timeout', '-k', '5', String(seconds), 'spicy-stats']).then(
     () => false,

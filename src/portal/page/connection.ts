@@ -74,9 +74,8 @@ async function showScreen(keeping: Keeping): Promise<boolean> {
 /** Short requests find a VIP that has moved sooner than TCP's retransmissions would. Later ones allow for a slow network. */
 async function portalAnswers(signal: AbortSignal): Promise<void> {
   for (let tries = 0; !signal.aborted; tries++) {
-    const session = await get<PortalSession>(PORTAL_ROUTES.session, tries < EAGER_TRIES ? 750 : 3000).catch(
-      () => undefined,
-    );
+    const deadlineMs = tries < EAGER_TRIES ? 750 : tries % 4 === 3 ? 10_000 : 3000;
+    const session = await get<PortalSession>(PORTAL_ROUTES.session, deadlineMs).catch(() => undefined);
     if (session?.user !== undefined) return;
     if (session !== undefined) throw new PortalError('logged-out');
     await pause(tries < EAGER_TRIES ? RETRY_MS / 2 : RETRY_MS * 2);

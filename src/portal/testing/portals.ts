@@ -20,7 +20,7 @@ import { PASSWORD, fakeCloud } from './fake-cloud.ts';
 import type { FakeCloud, FakeServer } from './fake-cloud.ts';
 import { pairSettings, urlOf } from './settings.ts';
 
-export const ORIGIN = 'https://desk.example.org';
+const ORIGIN = 'https://desk.example.org';
 export const CLIENT = '203.0.113.7';
 
 export type Portals = Awaited<ReturnType<typeof twoPortals>>;

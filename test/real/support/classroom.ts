@@ -80,6 +80,7 @@ export async function classroom() {
     async enter(user: string): Promise<Visitor> {
       const visitor = await visit(browser, ORIGIN);
       await visitor.page.getByLabel('Account type').selectOption('Default');
+      await visitor.page.getByLabel('User name').focus();
       await visitor.logIn(user, passwords[`Default/${user}`] ?? '');
       await visitor.sees('Log out');
       return visitor;
