@@ -40,6 +40,19 @@ async function prometheus(query: string): Promise<readonly string[]> {
   return result.map(({ value }) => value[1]);
 }
 
+/** Arguments of curl with her cookie. */
+async function asAnna(): Promise<string> {
+  const users = parse(readFileSync(join(lab.stateDir, 'credentials', 'users.yaml'), 'utf8')) as Record<string, string>;
+  const login = { user: 'anna', domain: 'Default', password: users['Default/anna'] };
+  const entered = await curl(`${LOG_IN} -d '${JSON.stringify(login)}'`);
+  return `-H 'Origin: ${ORIGIN}' -H 'Cookie: ${/__Host-session=[^;]+/.exec(entered)?.[0]}'`;
+}
+
+async function desktopsOf(headers: string): Promise<DesktopList['desktops']> {
+  const [, body = ''] = (await curl(`${headers} ${ORIGIN}/api/desktops`)).split('\r\n\r\n');
+  return (JSON.parse(body) as DesktopList).desktops;
+}
+
 describe.skipIf(TWINS === undefined)('desktops', { timeout: 30 * MINUTES }, () => {
   beforeAll(async () => {
     lab = await labOf(SPEC);
@@ -90,20 +103,22 @@ done`,
 
   it('marks: changes those of a running instance, and nothing else of it', async () => {
     const openstack = stockClient(lab);
-    const [desk] = await openstack.json<readonly { ID: string }[]>('server list --project algo-ben');
+    const [desk] = await openstack.json<readonly { ID: string }[]>('server list --project algo-anna');
+    const headers = await asAnna();
     const seen = async () => {
-      const { tags, properties, status } = await openstack.json(`server show ${desk?.ID}`);
-      return { tags, properties, status, events: await openstack.run(`server event list ${desk?.ID}`) };
+      const listed = (await desktopsOf(headers)).length;
+      const { properties, status } = await openstack.json(`server show ${desk?.ID}`);
+      return { listed, properties, status, events: await openstack.run(`server event list ${desk?.ID}`) };
     };
     const write = async (desktop: unknown) =>
       cloud.change((spec) => spec.setIn(['cloud', 'courses', 'algo', 'instances', 'desk', 'desktop'], desktop));
     try {
       const before = await seen();
-      expect(before).toMatchObject({ status: 'ACTIVE', properties: { hastack_course: 'algo' } });
+      expect(before).toMatchObject({ listed: 1, status: 'ACTIVE', properties: { hastack_course: 'algo' } });
       await write(false);
       expect(await seen()).toEqual({
         ...before,
-        tags: ['hastack:test-desktops'],
+        listed: 0,
         properties: { hastack_name: 'desk' },
       });
       await write({ stopAfter: '12h' });
@@ -125,19 +140,10 @@ done`,
   it('monitoring: measures portals and desktops, and alerts when screens fail', async () => {
     expect(await prometheus('up{job="portal"}')).toEqual(['1', '1', '1']);
     expect(await prometheus('hastack_instance_cpu_seconds_total{name="desk",project=~"algo-.*"} > 0')).toHaveLength(2);
-    const users = parse(readFileSync(join(lab.stateDir, 'credentials', 'users.yaml'), 'utf8')) as Record<
-      string,
-      string
-    >;
-    const entered = await curl(
-      `${LOG_IN} -d '${JSON.stringify({ user: 'anna', domain: 'Default', password: users['Default/anna'] })}'`,
-    );
-    const headers = `-H 'Origin: ${ORIGIN}' -H 'Cookie: ${/__Host-session=[^;]+/.exec(entered)?.[0]}'`;
-    const list = JSON.parse(
-      (await curl(`${headers} ${ORIGIN}/api/desktops`)).split('\r\n\r\n')[1] ?? '',
-    ) as DesktopList;
+    const headers = await asAnna();
+    const [hers = expect.unreachable()] = await desktopsOf(headers);
     const upgrade = `-H 'Connection: Upgrade' -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: ${'A'.repeat(22)}=='`;
-    const screen = `${headers} ${upgrade} ${ORIGIN}${desktopPath(list.desktops[0] ?? expect.unreachable(), 'screen')}`;
+    const screen = `${headers} ${upgrade} ${ORIGIN}${desktopPath(hers, 'screen')}`;
     await onAll('systemctl stop nova-novncproxy');
     try {
       await until('ScreensFail fires', 300, async () => {
