@@ -8,6 +8,8 @@ import type { Outcome } from './keystone.ts';
 
 /** Milliseconds, as in portal/page: without the portal's heartbeat, without a picture, and between two attempts. */
 const PATIENCE = { heartbeat: 3000, picture: 8000, retry: 500, laterRetry: 2000 } as const;
+/** Until the first message. A busy Nova has taken 17 s to give a console. */
+const OPENING_MS = 30_000;
 /** Failures in a row after which the page tries less often. */
 const EAGER_TRIES = 10;
 
@@ -52,9 +54,12 @@ class Connection {
   /** True: it is time for the next one. */
   isOver(retryMs: number): boolean {
     const now = this.#clock.monotonic();
-    if (this.screen.messages() > this.#messages) [this.#messages, this.#heardAt] = [this.screen.messages(), now];
-    if (now - (this.#heardAt ?? now) > PATIENCE.heartbeat || now - this.#paintedAt > PATIENCE.picture)
-      this.screen.close();
+    if (this.screen.messages() > this.#messages) {
+      if (this.#heardAt === undefined) this.#paintedAt = now;
+      [this.#messages, this.#heardAt] = [this.screen.messages(), now];
+    }
+    const patience = this.#heardAt === undefined ? OPENING_MS : PATIENCE.picture;
+    if (now - (this.#heardAt ?? now) > PATIENCE.heartbeat || now - this.#paintedAt > patience) this.screen.close();
     return now - (this.#endedAt ?? now) >= retryMs;
   }
 
