@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systemClock } from '../../src/lib/system-clock.ts';
 import { systemRandom } from '../../src/lib/system-random.ts';
-import { DESKTOP_ACTIONS, DESKTOP_METADATA, PORTAL_ROUTES, desktopPath } from '../../src/model/portal.ts';
+import { DESKTOP_ACTIONS, DESKTOP_METADATA, PORTAL_PORTS, PORTAL_ROUTES, desktopPath } from '../../src/model/portal.ts';
 import type { DesktopRef } from '../../src/model/portal.ts';
 import { MOST_GUESSES } from '../../src/portal/guesses.ts';
 import { sealer } from '../../src/portal/seal.ts';
@@ -153,11 +153,15 @@ describe.skipIf(TWINS === undefined)('the desktop portal', () => {
 
   it('limits guesses for an account across portals, and takes names as text', async () => {
     // Another one in each minute, because the limit outlasts the test.
-    const [user, since] = [`user${new Date().getMinutes() % 30}`, Date.now()];
-    for (let guess = 0; guess < MOST_GUESSES; guess++)
-      expect(await tryPassword(guess % 2 === 0 ? user : user.toUpperCase(), 'wrong')).toBe(401);
+    const user = `user${new Date().getMinutes() % 30}`;
+    // HAProxy would send them all to the portal with the fewest screens.
+    const guesses = Array.from({ length: MOST_GUESSES }, (_, index) => {
+      const body = JSON.stringify({ user: index % 2 === 0 ? user : user.toUpperCase(), password: 'wrong' });
+      const url = `http://10.10.1.${11 + (index % 3)}:${PORTAL_PORTS.edge}${PORTAL_ROUTES.logIn}`;
+      return `curl -s -o /dev/null -w '%{http_code} ' -H 'Origin: ${ORIGIN}' -d '${body}' ${url}`;
+    });
+    expect(await room.on('srv1', guesses.join('\n'))).toBe('401 '.repeat(MOST_GUESSES));
     expect(await tryPassword(user, passwordOf(user))).toBe(429);
-    expect((await portalsThatLogged(`result=wrong user=${user} `, since)).length).toBeGreaterThan(1);
     expect(await tryPassword('cle*', passwordOf('cleo'))).toBe(401);
     expect(await tryPassword(ODD_NAME, passwordOf(ODD_NAME))).toBe(200);
   });
