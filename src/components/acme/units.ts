@@ -59,7 +59,6 @@ function agent({ cluster }: HostContext): ConfigTree {
       Type: 'oneshot',
       ExecStart: `${AGENT} run`,
       TimeoutStartSec: `${ORDER_MINUTES * acmeVips(cluster).length}min`,
-      Nice: 10,
       PrivateTmp: 'yes',
       ProtectHome: 'yes',
       ProtectSystem: 'full',
