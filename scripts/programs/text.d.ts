@@ -1,3 +1,3 @@
-/** The text of a host program, imported as `#programs/PATH` or `#bundles/NAME`. */
+/** The text of a host program, imported as `#programs/PATH`. */
 declare const text: string;
 export default text;

@@ -45,8 +45,7 @@ async function sharedPorts(loaded: LoadedSpec): Promise<readonly Finding[]> {
   const { cluster, positionOf } = loaded;
   if (cluster === undefined || !isCoherent(loaded)) return [];
   const { sharedPortFindings } = await import('../phases/vip-ports.ts');
-  const { acmeVipFindings } = await import('../phases/acme-vips.ts');
-  return [...sharedPortFindings(cluster, positionOf), ...acmeVipFindings(cluster, positionOf)];
+  return sharedPortFindings(cluster, positionOf);
 }
 
 async function simulated(loaded: LoadedSpec): Promise<readonly Finding[]> {

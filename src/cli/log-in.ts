@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 
 import type { Cluster } from '../model/cluster.ts';
-import { edgeOrigin, edgeVip } from '../model/desktop-edge.ts';
 import { vipFor } from '../model/vip.ts';
 import { quote } from '../remote/shell.ts';
 
@@ -23,7 +22,5 @@ export function logInText({ cluster, stateRoot }: Place, lab: boolean): string {
     'horizon' in cluster.services && vip !== undefined
       ? [`  dashboard     https://${vip.dnsName ?? vip.address}/ (user admin, password in ${openrc})`]
       : [];
-  const edge = edgeVip(cluster);
-  const portal = edge === undefined ? [] : [`  desktops      ${edgeOrigin(edge)}/`];
-  return ['Log in:', ...dashboard, ...portal, `  command line  source ${quote(openrc)}`, ''].join('\n');
+  return ['Log in:', ...dashboard, `  command line  source ${quote(openrc)}`, ''].join('\n');
 }

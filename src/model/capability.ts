@@ -14,7 +14,6 @@ export const CAPABILITIES = [
   'metering',
   'load-balancer',
   'instance-survival',
-  'desktops',
 ] as const;
 
 export type Capability = (typeof CAPABILITIES)[number];

@@ -40,7 +40,6 @@ export const DRILL_FAULTS = [
   'clock-jump',
   'memory-exhausted',
   'disturbances',
-  'live-migration',
 ] as const;
 export type DrillFaultKind = (typeof DRILL_FAULTS)[number];
 
@@ -57,7 +56,6 @@ export const PROBE_NAMES = [
   'instance-records',
   'instance-boot',
   'dashboard-session',
-  'desktop-echo',
   'control',
 ] as const;
 export type ProbeName = (typeof PROBE_NAMES)[number];

@@ -6,7 +6,6 @@ import ceph from './ceph.ts';
 import certificates from './certificates.ts';
 import chrony from './chrony.ts';
 import cinder from './cinder.ts';
-import desktops from './desktops.ts';
 import drbd from './drbd.ts';
 import etcd from './etcd.ts';
 import exporters from './exporters.ts';
@@ -42,7 +41,6 @@ export const SERVICES = {
   certificates,
   chrony,
   cinder,
-  desktops,
   drbd,
   etcd,
   exporters,
@@ -79,7 +77,6 @@ export type ServiceName =
   | 'certificates'
   | 'chrony'
   | 'cinder'
-  | 'desktops'
   | 'drbd'
   | 'etcd'
   | 'exporters'
