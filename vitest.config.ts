@@ -3,7 +3,7 @@
 import { defineConfig } from 'vitest/config';
 
 // Node loads the compiled knowledge itself: transforming megabytes of data would slow every test start.
-const server = { deps: { external: [/\/build\/knowledge\//] } };
+const server = { deps: { external: [/\/build\/(?:knowledge|bundles)\//] } };
 
 export default defineConfig({
   test: {

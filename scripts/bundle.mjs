@@ -9,12 +9,14 @@ import { rolldown } from 'rolldown';
 
 import { compileKnowledge } from './knowledge/compile.mjs';
 import { compilePrograms } from './programs/compile.mjs';
+import { compilePortal } from './programs/portal.mjs';
 
 const DAY = 24 * 3600 * 1000;
 const ROOT = resolve(import.meta.dirname, '..');
 const directory = resolve(process.argv[2] ?? join(ROOT, 'dist'));
 
 compilePrograms();
+const portalFiles = await compilePortal();
 await compileKnowledge().catch((error) => {
   console.error(error.message);
   process.exit(1);
@@ -24,7 +26,8 @@ const output = [
   ...(await build({ input: { console: 'src/console/main.ts' }, platform: 'browser' }, { minify: true })),
   ...(await build({ input: 'src/main.ts', checks: { ineffectiveDynamicImport: false } })),
 ];
-writeFileSync(join(directory, 'LICENSES.txt'), licences(output.flatMap(({ moduleIds }) => moduleIds)));
+const sourceFiles = [...portalFiles, ...output.flatMap(({ moduleIds }) => moduleIds)];
+writeFileSync(join(directory, 'LICENSES.txt'), licences(sourceFiles));
 removeOldParts(new Set(output.map(({ fileName }) => fileName)));
 
 async function build(from, to = {}) {

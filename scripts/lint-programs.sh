@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 each() {
   pattern=$1
   shift
-  find .ci bench scripts src test \( -path test/field -o -name __golden__ -o -name .hastack \) -prune \
+  find .ci bench examples scripts src test \( -path test/field -o -name __golden__ -o -name .hastack \) -prune \
     -o -type f -name "$pattern" -exec "$@" {} +
 }
 

@@ -8,10 +8,12 @@ import { build } from 'rolldown';
 
 import { compileKnowledge } from './knowledge/compile.mjs';
 import { compilePrograms } from './programs/compile.mjs';
+import { compilePortal } from './programs/portal.mjs';
 
 const ROOT = resolve(import.meta.dirname, '..');
 
 compilePrograms();
+await compilePortal();
 await compileKnowledge();
 const { SIGNATURES } = await import('#knowledge/signatures');
 const { RULE_FAMILIES } = await load('src/audit/rules/registry.gen.ts');

@@ -73,6 +73,8 @@ need python3-swift /usr/lib/python3/dist-packages/swift 'tests: the ring manager
 need xfsprogs mkfs.xfs 'tests: formatting a disk of Swift'
 need awscli aws 'tests: the S3 API'
 need chromium chromium 'tests: the console in a browser'
+need novnc /usr/share/novnc/core/rfb.js 'tests: screens of the desktop portal'
+need spice-client-gtk spicy-screenshot 'tests: the SPICE tunnel of the desktop portal'
 need flake8 flake8 'tests: lints Python programs'
 need mypy mypy 'tests: checks the types of host programs'
 need shellcheck shellcheck 'tests: lints shell scripts'

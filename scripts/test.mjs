@@ -29,6 +29,7 @@ const QUICK = [
   'alert-rules',
   'firing-alerts',
   'console-page',
+  'portal-page',
 ];
 const CLOUDS = ['small-cloud', 'three-servers', ...TWINS.flatMap(([, { tests }]) => tests)];
 const OTHERS = readdirSync('test/real')

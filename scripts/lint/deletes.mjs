@@ -8,6 +8,7 @@ export const DESTRUCTIVE =
 /** Other APIs than OpenStack's, and texts about logs and configuration. */
 const UNCHECKED = [
   'openstack/owned.ts',
+  'portal/keystone.ts', // Log-out revokes the caller's own token.
   'audit/',
   'doctor/',
   'drills/queue-account.ts',

@@ -35,12 +35,13 @@ export const ROOMS = {
 
   cli: { level: 5, also: ['server'] },
   server: { level: 5 },
+  portal: { level: 5, only: ['model', 'lib', 'net', 'openstack', 'console', 'server'] },
 
   main: { level: 6 },
 };
 
 /** Rooms that may touch files, processes and sockets, and the ambient clock, timers and environment. */
-export const IO_ROOMS = ['remote', 'net', 'sources', 'store', 'lab', 'server', 'main'];
+export const IO_ROOMS = ['remote', 'net', 'sources', 'store', 'lab', 'server', 'portal', 'main'];
 
 /** Single files outside those rooms that may: they are the edge of an otherwise pure room. */
 export const IO_FILES = ['spec/load.ts', 'spec/load-file.ts'];
@@ -63,7 +64,12 @@ export const IO_MODULES = [
 export const NET_PACKAGES = ['undici', 'mysql2', 'amqplib'];
 
 /** Files that turn the ambient clock, timers and randomness into the values everything else is given. */
-export const AMBIENT_FILES = ['lib/system-clock.ts', 'lib/system-random.ts', 'console/browser.ts'];
+export const AMBIENT_FILES = [
+  'lib/system-clock.ts',
+  'lib/system-random.ts',
+  'console/browser.ts',
+  'portal/page/browser.ts',
+];
 
 /** The room of a path below src/ (`spec/rules/vip.ts` → `spec`, `main.ts` → `main`). */
 export function roomOf(pathInSource) {

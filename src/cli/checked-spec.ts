@@ -45,7 +45,8 @@ async function sharedPorts(loaded: LoadedSpec): Promise<readonly Finding[]> {
   const { cluster, positionOf } = loaded;
   if (cluster === undefined || !isCoherent(loaded)) return [];
   const { sharedPortFindings } = await import('../phases/vip-ports.ts');
-  return sharedPortFindings(cluster, positionOf);
+  const { acmeVipFindings } = await import('../phases/acme-vips.ts');
+  return [...sharedPortFindings(cluster, positionOf), ...acmeVipFindings(cluster, positionOf)];
 }
 
 async function simulated(loaded: LoadedSpec): Promise<readonly Finding[]> {

@@ -18,7 +18,7 @@ export async function withLdapFiles(
 ): Promise<Pick<RunInput, 'cluster' | 'ldapPassword'>> {
   const { ldap } = cluster;
   if (ldap === undefined) return { cluster };
-  const ca = ldap.ca === undefined ? {} : { ca: { ...ldap.ca, text: await readLdapCa(ldap.ca.file, world) } };
+  const ca = ldap.ca === undefined ? {} : { ca: { ...ldap.ca, text: await readCa(ldap.ca.file, world) } };
   return { cluster: { ...cluster, ldap: { ...ldap, ...ca } }, ldapPassword: await readLdapPassword(ldap, world) };
 }
 
@@ -34,14 +34,14 @@ export async function readLdapPassword({ bind }: Ldap, { files }: Files): Promis
 }
 
 /** Only its certificates: the copy on the hosts is world-readable, and the file may also hold a key. */
-export async function readLdapCa(file: string, { files }: Files): Promise<string> {
+export async function readCa(file: string, { files }: Files, key = LDAP_CA_KEY): Promise<string> {
   const text = await files.readIfThere(file);
   const certificates = text?.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   if (certificates.length > 0 && certificates.every(isCertificate)) return `${certificates.join('\n')}\n`;
   throw new HastackError({
     code: 'spec-invalid',
     at: { file },
-    message: text === undefined ? `there is no such file; ${LDAP_CA_KEY} names it` : 'this is not a PEM certificate',
+    message: text === undefined ? `there is no such file; ${key} names it` : 'this is not a PEM certificate',
     hint:
       text === undefined
         ? 'Paths in a spec are relative to it. Put the file there, or correct the path.'

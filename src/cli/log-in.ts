@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 
 import type { Cluster } from '../model/cluster.ts';
+import { edgeOrigin, edgeVip } from '../model/desktop-edge.ts';
 import { vipFor } from '../model/vip.ts';
 import { quote } from '../remote/shell.ts';
 
@@ -22,5 +23,7 @@ export function logInText({ cluster, stateRoot }: Place, lab: boolean): string {
     'horizon' in cluster.services && vip !== undefined
       ? [`  dashboard     https://${vip.dnsName ?? vip.address}/ (user admin, password in ${openrc})`]
       : [];
-  return ['Log in:', ...dashboard, `  command line  source ${quote(openrc)}`, ''].join('\n');
+  const edge = edgeVip(cluster);
+  const portal = edge === undefined ? [] : [`  desktops      ${edgeOrigin(edge)}/`];
+  return ['Log in:', ...dashboard, ...portal, `  command line  source ${quote(openrc)}`, ''].join('\n');
 }

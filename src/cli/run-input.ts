@@ -14,7 +14,7 @@ import { labDirectory, stateDirectory } from './state-directory.ts';
 import type { Emit } from '../model/event.ts';
 import { quote } from '../remote/shell.ts';
 import { limitOf } from './limit.ts';
-import { withSpecFiles } from './spec-files.ts';
+import { withAcmeCa, withSpecFiles } from './spec-files.ts';
 
 interface Request {
   readonly spec: string;
@@ -55,7 +55,7 @@ export async function prepareRun(call: Call<object>, request: Request): Promise<
   return {
     input: {
       ...common,
-      ...(request.withoutFiles ? { cluster } : await withSpecFiles(cluster, world)),
+      ...(await filesFor(request, cluster, world)),
       ...limitOf(cluster, flags.limit),
       ...(await cloudOf(loaded, cluster, world)),
       specText: loaded.text,
@@ -105,7 +105,7 @@ async function prepareLabRun(
   return {
     input: {
       ...common,
-      ...(request.withoutFiles ? { cluster } : await withSpecFiles(cluster, world)),
+      ...(await filesFor(request, cluster, world)),
       ...limitOf(cluster, flags.limit),
       ...withoutFetched(await cloudOf(loaded, cluster, world), request.emit),
       specText: await world.files.read(request.spec),
@@ -116,6 +116,12 @@ async function prepareLabRun(
       signal: world.interruptible(),
     },
   };
+}
+
+async function filesFor({ withoutFiles }: Request, cluster: Cluster, world: World) {
+  if (withoutFiles !== true) return withSpecFiles(cluster, world);
+  // Those that call the API need the CA; the others must work without its file.
+  return { cluster: await withAcmeCa(cluster, world).catch(() => cluster) };
 }
 
 /** What the cloud shall hold today: courses end. */

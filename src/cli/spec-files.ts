@@ -5,8 +5,10 @@ import { HastackError } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
 import type { RunInput } from '../phases/run.ts';
 import type { SpecCheck } from '../spec/check.ts';
-import { LDAP_CA_KEY, LDAP_PASSWORD_KEY, readLdapCa, readLdapPassword, withLdapFiles } from './ldap-files.ts';
+import { LDAP_CA_KEY, LDAP_PASSWORD_KEY, readCa, readLdapPassword, withLdapFiles } from './ldap-files.ts';
 import type { World } from './world.ts';
+
+const ACME_CA_KEY = 'tls.acme.ca';
 
 /** The cluster with what its files say, but for secrets: these come beside it. */
 export async function withSpecFiles(
@@ -16,7 +18,10 @@ export async function withSpecFiles(
   const { apt } = cluster;
   const key = apt.key === undefined ? undefined : await readAptKey(apt.key, world);
   const keyed = key === undefined ? cluster : { ...cluster, apt: { ...apt, key } };
-  const read = { ...(await withCephFiles(keyed, world)), ...(await readMailPassword(cluster, world)) };
+  const read = {
+    ...(await withCephFiles(await withAcmeCa(keyed, world), world)),
+    ...(await readMailPassword(cluster, world)),
+  };
   return { ...read, ...(await withLdapFiles(read.cluster, world)), ...(await readPublicCertificate(cluster, world)) };
 }
 
@@ -35,7 +40,8 @@ export async function specFileFindings(
   if (faults.flat().length === 0) faults.push(await faultOf(readPublicCertificate(cluster, world), keyOf));
   if (apt.key !== undefined) faults.push(await faultOf(readAptKey(apt.key, world), () => 'apt.key'));
   if (ldap !== undefined) faults.push(await faultOf(readLdapPassword(ldap, world), () => LDAP_PASSWORD_KEY));
-  if (ldap?.ca !== undefined) faults.push(await faultOf(readLdapCa(ldap.ca.file, world), () => LDAP_CA_KEY));
+  if (ldap?.ca !== undefined) faults.push(await faultOf(readCa(ldap.ca.file, world), () => LDAP_CA_KEY));
+  if (tls.acme?.ca !== undefined) faults.push(await faultOf(withAcmeCa(cluster, world), () => ACME_CA_KEY));
   return faults.flat().map(({ key, error: { at, message, hint } }) => ({
     rule: 'spec.named-file',
     severity: 'critical',
@@ -77,6 +83,13 @@ async function readPublicCertificate(
     now: world.clock.now(),
   });
   return { publicCertificate: pair };
+}
+
+export async function withAcmeCa(cluster: Cluster, world: Pick<World, 'files'>): Promise<Cluster> {
+  const { tls } = cluster;
+  if (tls.acme?.ca === undefined) return cluster;
+  const ca = { ...tls.acme.ca, text: await readCa(tls.acme.ca.file, world, ACME_CA_KEY) };
+  return { ...cluster, tls: { ...tls, acme: { ...tls.acme, ca } } };
 }
 
 export async function withCephFiles(

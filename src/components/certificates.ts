@@ -11,6 +11,7 @@ import { sh } from '../remote/shell.ts';
 import { directory, file } from '../resources/file.ts';
 import { runOnce, runStampPath } from '../resources/run.ts';
 import { reloadUnitScript } from '../resources/unit-scripts.ts';
+import { releaseFromAcme } from './acme/release.ts';
 
 const TLS_DIRECTORY = '/etc/hastack/tls';
 /** Hosts with services that stand in for each other. */
@@ -22,7 +23,7 @@ export default component({
   roles: ['control', 'network', 'compute', 'storage', 'balancer', 'database', 'messaging', 'arbiter'],
   after: ['base'],
   steps: [
-    { on: 'each', resources: authority },
+    { on: 'each', resources: (ctx) => [releaseFromAcme(ctx), ...authority(ctx)] },
     { on: 'each', inTurn: true, resources: (ctx) => (isMember(ctx.host) ? leaves(ctx) : []) },
     { on: 'each', resources: (ctx) => (isMember(ctx.host) ? [] : leaves(ctx)) },
   ],
@@ -64,7 +65,12 @@ function leaves(ctx: HostContext): readonly Resource[] {
       const own = wanted.filter(({ takenUpBy }) => takenUpBy?.unit === service.unit);
       return takeUp(service, {
         files: ['ca', ...own.map(({ name }) => name)].map((name) => `${TLS_DIRECTORY}/${name}.crt`),
-        contents: [ctx.caCertificate(), ...own.map(({ name }) => ctx.certificate(name, ctx.host.name).certificate)],
+        contents: [
+          ctx.caCertificate(),
+          ...own.map(({ name }) => ctx.certificate(name, ctx.host.name).certificate),
+          // A bundle that comes back from the ACME agent must be taken up too.
+          ...own.flatMap(({ name, bundle }) => (bundle === false ? [name] : [])),
+        ],
       });
     }),
   ];

@@ -6,6 +6,7 @@
 import { writeNftTableBody } from '../formats/nft-ruleset.ts';
 import type { NftMatch, NftRule } from '../formats/nft-ruleset.ts';
 import { outermost } from '../lib/cidr.ts';
+import { CHALLENGE_PORT, acmeVips } from '../model/acme.ts';
 import { component } from '../model/component.ts';
 import type { HostContext, PortContribution } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
@@ -13,7 +14,7 @@ import { configFile } from '../resources/config-file.ts';
 import { absent } from '../resources/file.ts';
 import { nftTable } from '../resources/nftables.ts';
 import { unit } from '../resources/unit.ts';
-import { balancedVips } from './shared/vips.ts';
+import { balancedVips, portsAtVip } from './shared/vips.ts';
 
 const RULES_PATH = '/etc/hastack/nftables/inet-hastack.nft';
 
@@ -77,9 +78,11 @@ function ruleset(ctx: HostContext): string {
           { match: { inputInterface: 'lo' }, verdict: 'accept' },
           { match: { protocol: 'icmp' }, verdict: 'accept' },
           { match: { protocol: 'icmpv6' }, verdict: 'accept' },
+          ...edgeRules(ctx),
           { match: { protocol: 'tcp', ports: [ctx.cluster.ssh.port] }, verdict: 'accept' },
           ...portRules(ctx),
           ...vipRules(ctx),
+          ...challengeRules(ctx),
           ...clusterInterfaces(ctx).map((inputInterface): NftRule => ({
             match: { inputInterface },
             counter: true,
@@ -106,6 +109,19 @@ function members(ctx: HostContext): readonly string[] {
   return outermost(all).toSorted();
 }
 
+/** A VIP that may face the Internet answers on its web ports and on no other, not even SSH. */
+function edgeRules(ctx: HostContext): readonly NftRule[] {
+  const edges = ctx.contributions('endpoint').filter(({ edge }) => edge !== undefined);
+  return edges.flatMap((endpoint) =>
+    balancedVips(ctx, endpoint)
+      .filter(({ hosts }) => hosts.includes(ctx.host.name))
+      .flatMap(({ address }): readonly NftRule[] => [
+        { match: { destination: [address], protocol: 'tcp', ports: portsAtVip(endpoint) }, verdict: 'accept' },
+        { match: { destination: [address] }, counter: true, verdict: 'drop' },
+      ]),
+  );
+}
+
 function portRules(ctx: HostContext): readonly NftRule[] {
   const own = ctx.contributions('port').filter((port) => port.hosts.includes(ctx.host.name));
   const byKey = new Map(
@@ -126,12 +142,22 @@ function portRule(ctx: HostContext, { protocol, port, through, from, use }: Port
 function vipRules(ctx: HostContext): readonly NftRule[] {
   if (!ctx.members('haproxy').some(({ name }) => name === ctx.host.name)) return [];
   return ctx.contributions('endpoint').flatMap((endpoint) => {
+    if (endpoint.edge !== undefined) return [];
     const forUsers = endpoint.vips.includes('public') ? ctx.vipOf(endpoint.component, 'public') : undefined;
     return balancedVips(ctx, endpoint).flatMap(({ name, address }) => {
       const match: NftMatch = { destination: [address], protocol: 'tcp', ports: [endpoint.port] };
       return name === forUsers ? [{ match, verdict: 'accept' as const }] : fromMembers(match);
     });
   });
+}
+
+/** An ACME server validates from addresses that it does not publish. */
+function challengeRules(ctx: HostContext): readonly NftRule[] {
+  if (!ctx.members('acme').some(({ name }) => name === ctx.host.name)) return [];
+  return acmeVips(ctx.cluster).map(({ address }) => ({
+    match: { destination: [address], protocol: 'tcp', ports: [CHALLENGE_PORT] },
+    verdict: 'accept',
+  }));
 }
 
 function fromMembers(match: NftMatch): readonly NftRule[] {

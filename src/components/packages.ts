@@ -9,6 +9,7 @@ import { packages } from '../resources/packages.ts';
 export interface PackageDemand {
   readonly names: readonly string[];
   readonly units: readonly string[];
+  readonly before: readonly Resource[];
 }
 
 /** Packages every host has, whatever runs on it. The logs of most services are rotated only where logrotate is. */
@@ -27,5 +28,8 @@ export function packagesComponent(demandOf: (host: string) => PackageDemand): Co
 }
 
 function install(demand: PackageDemand): readonly Resource[] {
-  return [packages({ names: [...COMMON_PACKAGES, ...demand.names], maskUnits: [...COMMON_UNITS, ...demand.units] })];
+  return [
+    ...demand.before,
+    packages({ names: [...COMMON_PACKAGES, ...demand.names], maskUnits: [...COMMON_UNITS, ...demand.units] }),
+  ];
 }

@@ -16,12 +16,14 @@ const DESK = {
   hosts: ['ctl2', 'ctl1', 'ctl3'],
 };
 const ALONE = { ...DESK, name: 'alone', address: '10.10.1.29', routerId: 8, hosts: ['ctl1'] };
+const EDGE = { ...DESK, name: 'edge', address: '10.10.1.28', routerId: 9 };
 const cluster = cloudCluster({
-  vips: [...cloudCluster().vips, DESK, ALONE],
+  vips: [...cloudCluster().vips, DESK, ALONE, EDGE],
   services: {
     ...cloudCluster().services,
     horizon: { vip: 'desk' },
     keystone: { vip: 'desk' },
+    desktops: { vip: 'edge' },
     swift: { devices: ['/dev/sdb'] },
   },
 });
@@ -67,8 +69,8 @@ describe('endpoints', () => {
     expect(atVip.toSorted()).toEqual([...new Set(endpoints.map(({ component }) => component))].toSorted());
   });
 
-  it('have a port each, so that any of them may share a VIP', () => {
-    const ports = endpoints.map(({ port }) => port);
+  it('have a port each, so that any of them may share a VIP; an edge shares none', () => {
+    const ports = endpoints.filter(({ edge }) => edge === undefined).map(({ port }) => port);
     expect(new Set(ports).size).toBe(ports.length);
   });
 });

@@ -1,6 +1,7 @@
 // The console in the browser: what is known, what was chosen, and drawing it again whenever one of them changes.
 import type { HostWork, InstanceAct } from '../model/operator-act.ts';
 import { ask, embedded, every, listen, now as clock, place, pressNearEnd, remembered } from './browser.ts';
+import type { DesktopUse } from './contract/desktops.ts';
 import type { Evacuation } from './contract/evacuation.ts';
 import type { Happened, RunLog } from './contract/happened.ts';
 import type { HostPast, Hosts } from './contract/hosts.ts';
@@ -41,6 +42,7 @@ const page = {
   mayAct: embedded('role') === 'act',
   link: undefined as string | undefined,
   instances: undefined as Catalogue | undefined,
+  desktops: undefined as DesktopUse | undefined,
   evacuation: undefined as Evacuation | undefined,
   isAskingEvacuation: false,
   choice: NO_CHOICE,
@@ -164,6 +166,7 @@ function instances(texts: Texts): readonly Child[] {
   const { instances: known, choice, mayAct } = page;
   return instancesScreen({
     known,
+    desktops: page.desktops,
     choice,
     mayAct,
     texts,
@@ -201,6 +204,9 @@ async function refresh(): Promise<void> {
   if (name === 'happened') page.happened = await ask<Happened>('happened');
   if (name === 'servers') page.hosts = await ask<Hosts>('hosts');
   if (name === 'instances') page.instances = catalogueOf(await ask<Instances>('instances'));
+  // Not awaited: the instances do not depend on Prometheus.
+  if (name === 'instances' && page.desktops?.state !== 'no-portal')
+    void attempt('asked', async () => void (page.desktops = await ask<DesktopUse>('desktops')));
 }
 
 /** Not awaited: during an outage Nova can take long to answer, and the Health page must keep updating. */

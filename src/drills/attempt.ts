@@ -1,6 +1,7 @@
 // One attempt at a drill: who does what → probes → the fault and its healing (live.ts) → ledger → verdict.
 //
 // Refuses when the cluster is not healthy, or when no host fits. Probes and echo server are ended in any case.
+import { DESKTOPS, edgeVip } from '../model/desktop-edge.ts';
 import type { DrillResult, RestoredBy } from '../model/drill.ts';
 import { bootsInstance } from './drill.ts';
 import type { Drill, FaultContext, Placement } from './drill.ts';
@@ -98,6 +99,9 @@ function whyNever({ run, drill }: AttemptContext): string | undefined {
   const missing = (drill.services ?? []).filter((service) => !(service in run.cluster.services));
   if (missing.length > 0) return `not deployed here: ${missing.join(', ')}`;
   if (drill.shape?.(run.cluster) === false) return `this cluster has another shape: wanted ${drill.wants}`;
+  const { instance } = run.probes.targets;
+  if (drill.services?.includes(DESKTOPS) === true && instance !== undefined && instance.desktop === undefined)
+    return "the screen of this image does not count keys: use hastack's own guest";
   if (run.lab) return run.ownKernels === true ? undefined : drill.notOnTwins;
   if (drill.total === true) return 'it takes the whole cluster down: it is made on twins only';
   const stops = run.notTolerated?.(drill.component, drill.atOnce ?? 1) ?? [];
@@ -118,8 +122,8 @@ function stopsInstances({ cluster }: DrillRun, { fault, fences, crowds }: Drill,
 }
 
 function faultContextOf({ run, hosts }: AttemptContext, placement: Placement, began: number): FaultContext {
-  const { faultActions: actions, cluster, vipAddress, health, lease, clock, lab } = run;
-  return { actions, hosts, cluster, placement, vipAddress, health, lease, clock, lab, began };
+  const { faultActions: actions, cluster, vipAddress, health, lease, moveInstance, clock, lab } = run;
+  return { actions, hosts, cluster, placement, vipAddress, health, lease, moveInstance, clock, lab, began };
 }
 
 async function beginProbing({ run, drill, ledgerRun }: AttemptContext, placement: Placement): Promise<Probing> {
@@ -294,6 +298,7 @@ function placementQuestion({ run, hosts }: AttemptContext): PlacementQuestion {
     members: run.members,
     candidates: run.vipHosts,
     vipAddress: run.vipAddress,
+    edge: edgeVip(run.cluster),
     brokers: Object.keys(run.probes.targets.queue?.addresses ?? {}),
     database:
       ledgerHosts(run).members.length === 0

@@ -15,6 +15,8 @@ export interface Placement {
   readonly members: (component: string) => readonly string[];
   /** Holder of the VIP that the probes go through. */
   readonly vipHolder: string;
+  /** Holder of the desktop portal's VIP; absent where there is none. */
+  readonly edgeHolder?: string | undefined;
   /** The host whose database takes the writes: of a pair the one with the mirrored file system. Absent where there is none. */
   readonly writer: string | undefined;
   /** RabbitMQ member that leads the queue of the probe: it is declared there. Absent where there is no RabbitMQ. */
@@ -56,6 +58,8 @@ export interface FaultContext {
   readonly health: (signal?: AbortSignal) => Promise<HealthState>;
   /** Asks for a DHCP lease from within the instance; undefined: it got one, else what went wrong. Absent: no instance. */
   readonly lease?: (() => Promise<string | undefined>) | undefined;
+  /** Migrates the probed instance to that host. Absent: no instance. */
+  readonly moveInstance?: ((host: string) => Promise<void>) | undefined;
   readonly clock: Clock;
   /** When the drill began, as `clock.monotonic` tells it. */
   readonly began: number;
@@ -128,5 +132,5 @@ export function isUsualFor({ services = [], shape, total }: Drill, cluster: Clus
 }
 
 export function bootsInstance({ probes }: Drill): boolean {
-  return probes.some((probe) => probe.startsWith('instance-'));
+  return probes.some((probe) => probe.startsWith('instance-') || probe === 'desktop-echo');
 }

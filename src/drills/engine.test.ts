@@ -75,6 +75,7 @@ const quick = (drill: Drill, changes: Partial<Drill> = {}): Drill => ({
 function runOf(drills: readonly Drill[], changes: Partial<DrillRun> = {}): { run: DrillRun; events: RunEvent[] } {
   const events: RunEvent[] = [];
   const cluster = {
+    vips: [],
     name: 'campus',
     services: {},
     availability: {

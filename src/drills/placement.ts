@@ -1,6 +1,7 @@
 // Who does what right now: the holder of the virtual address, the database that takes the writes. Read from the hosts,
 // never assumed. Two holders of one address, or none, is a finding of its own: no drill starts over it.
 import type { Clock } from '../model/clock.ts';
+import type { Vip } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import { connectMysql, type MysqlTarget } from '../net/mysql.ts';
 import { sh } from '../remote/shell.ts';
@@ -21,6 +22,8 @@ export interface PlacementQuestion {
   /** Hosts that may hold the address. */
   readonly candidates: readonly string[];
   readonly vipAddress: string;
+  /** The VIP of the desktop portal. */
+  readonly edge?: Pick<Vip, 'address' | 'hosts'> | undefined;
   /** Absent: there is none to ask. */
   readonly database: MysqlTarget | undefined;
   /** RabbitMQ members; the queue of the probe is led by one of them. */
@@ -33,8 +36,10 @@ export interface PlacementQuestion {
 }
 
 async function findPlacement(question: PlacementQuestion): Promise<Placement> {
-  const [vipHolder, writer, ovnLeader, instance] = await Promise.all([
+  const { edge } = question;
+  const [vipHolder, edgeHolder, writer, ovnLeader, instance] = await Promise.all([
     findVipHolder(question),
+    edge && findVipHolder({ ...question, candidates: edge.hosts, vipAddress: edge.address }),
     findWriter(question),
     findOvnLeader(question),
     question.instance?.(question.signal),
@@ -43,7 +48,7 @@ async function findPlacement(question: PlacementQuestion): Promise<Placement> {
   const brokers = question.brokers;
   const queueLeader = brokers.find((host) => host !== vipHolder && host !== writer) ?? brokers[0];
   const { controlHosts: hosts, members } = question;
-  return { hosts, members, vipHolder, writer, queueLeader, ovnLeader, instance };
+  return { hosts, members, vipHolder, edgeHolder, writer, queueLeader, ovnLeader, instance };
 }
 
 /**

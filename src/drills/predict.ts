@@ -55,12 +55,13 @@ const WAY: Readonly<Record<ProbeName, readonly string[]>> = {
   'instance-between': ['openvswitch'],
   // Nothing states what the loss of one of its many steps costs.
   'instance-boot': [],
+  'desktop-echo': ['desktops'],
   control: [],
 };
 
 const ENTRANCE: readonly string[] = ['keepalived', 'haproxy'];
 /** One member does the work, or each waits for all: there is no other server to meet. */
-const ALONE: readonly string[] = [...DATABASE, 'rabbitmq', 'ovn-gateway', 'neutron-l3', ...DISKS];
+const ALONE: readonly string[] = [...DATABASE, 'rabbitmq', 'ovn-gateway', 'neutron-l3', 'desktops', ...DISKS];
 
 const MODEL_KIND: Readonly<Record<DrillFaultKind, FaultKind | 'unnoticed' | 'unknown'>> = {
   'host-power-off': 'host-power',
@@ -89,6 +90,7 @@ const MODEL_KIND: Readonly<Record<DrillFaultKind, FaultKind | 'unnoticed' | 'unk
   'clock-jump': 'unknown',
   'memory-exhausted': 'unknown',
   disturbances: 'unknown',
+  'live-migration': 'unknown',
 };
 
 /** undefined: a component on the way is hit and states nothing, so nothing is known. */
@@ -96,6 +98,8 @@ export function predict(rules: FailureRules, fault: PredictedFault, probe: Probe
   const kind = MODEL_KIND[fault.kind];
   if (kind === 'unnoticed' || probe === 'control') return NO_TIME;
   if (kind === 'unknown' || WAY[probe].length === 0) return undefined;
+  // With a host, a screen may lose the database, the broker and its desktop too: no one rule states that.
+  if (probe === 'desktop-echo' && fault.component === undefined) return undefined;
   if (probe.startsWith('instance-') && fault.carriesInstance === true && fault.component === undefined) {
     // Unless it is started elsewhere it is away until its host is back, which is no time of the model.
     const elsewhere =

@@ -6,7 +6,9 @@
 import { ADMIN_SECRET } from '../components/oslo/admin.ts';
 import { checkReachable } from '../engine/connect.ts';
 import type { Connections } from '../engine/context.ts';
+import { ACME_SECRETS } from '../model/acme.ts';
 import type { ApplyOptions } from '../phases/apply.ts';
+import { contributionsOf } from '../phases/context.ts';
 import type { Renewals } from '../phases/identity.ts';
 import { renewIdentity, withRun } from '../phases/run.ts';
 import type { Run, RunInput } from '../phases/run.ts';
@@ -40,6 +42,11 @@ async function rotate(run: Run, connections: Connections, options: RotateOptions
   if (options.password !== undefined) {
     const { keeper } = run;
     keeper.set(ADMIN_SECRET, (await options.password()) || keeper.generate('password'));
+  }
+  // With another account, the hosts order new certificates.
+  if (options.renew.certificates === 'all') {
+    for (const { name, kind } of contributionsOf('secret', run.input.cluster, run.context.deployed))
+      if (Object.values<string>(ACME_SECRETS).includes(name)) run.keeper.set(name, run.keeper.generate(kind));
   }
   const renewed = await renewIdentity(run, options.renew);
   // Before a host has keys that only this machine knows.

@@ -7,6 +7,7 @@ import { nobodyAnswers } from '../engine/connect.ts';
 import { controlHosts } from '../model/cluster.ts';
 import { agreedAbsences, readAbsences } from '../operations/maintenance/absence.ts';
 import type { Absence } from '../operations/maintenance/absence.ts';
+import { acmeLifetimes } from '../phases/acme-lifetime.ts';
 import type { ContextInput } from '../phases/context.ts';
 import { holdersFrom, hostHealth } from '../phases/health.ts';
 import type { CheckResult, HostHealth, VipHolder } from '../phases/health.ts';
@@ -222,7 +223,7 @@ function statusOf(
     vips: vips.map((vip) => ({ ...vip, holder: vip.holders.length === 1 ? (vip.holders[0] ?? null) : null })),
     redundancy: asked === undefined ? [] : redundancyLeft(asked.context, checks, asking),
     ...(pacemaker === undefined ? {} : { pacemaker: pacemaker.overview }),
-    lifetimes: asked?.lifetimes ?? [],
+    lifetimes: [...(asked?.lifetimes ?? []), ...acmeLifetimes(checks)],
     unreachable,
     outOfUse: agreedAbsences(views.flatMap(({ seen }) => (seen?.absences === undefined ? [] : [seen.absences]))).filter(
       shown,

@@ -1,12 +1,12 @@
 // The scripts of the guest image are shell that a shell takes, and the image's name follows what is in it.
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { INIT, METADATA_SCRIPT, UDHCPC_SCRIPT } from './guest-files.ts';
+import { INIT, METADATA_SCRIPT, SCREEN_SCRIPT, UDHCPC_SCRIPT } from './guest-files.ts';
 import { guestKey } from './guest-image.ts';
 import { GUEST_INSIDE_SCRIPT, GUEST_SCRIPT } from './guest-scripts.ts';
 
 describe('guest image', () => {
-  it.each(Object.entries({ INIT, UDHCPC_SCRIPT, METADATA_SCRIPT, GUEST_SCRIPT, GUEST_INSIDE_SCRIPT }))(
+  it.each(Object.entries({ INIT, UDHCPC_SCRIPT, METADATA_SCRIPT, SCREEN_SCRIPT, GUEST_SCRIPT, GUEST_INSIDE_SCRIPT }))(
     '%s is correct shell',
     (_name, script) => {
       const checked = spawnSync('sh', ['-n'], { input: script, encoding: 'utf8' });

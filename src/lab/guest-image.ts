@@ -8,9 +8,11 @@ import { HastackError } from '../model/error.ts';
 import { checkPlatform } from './prerequisites.ts';
 import type { Lab } from './context.ts';
 import { build, goldenImage } from './golden.ts';
-import { INIT, METADATA_SCRIPT, UDHCPC_SCRIPT } from './guest-files.ts';
+import { INIT, METADATA_SCRIPT, SCREEN_SCRIPT, UDHCPC_SCRIPT } from './guest-files.ts';
 import { GUEST_INSIDE_SCRIPT, GUEST_SCRIPT } from './guest-scripts.ts';
 import { digest } from './names.ts';
+
+const TEXTS = [INIT, UDHCPC_SCRIPT, METADATA_SCRIPT, SCREEN_SCRIPT, GUEST_INSIDE_SCRIPT];
 
 /** Path of the image; made when it is not there, which needs root and a way to the Debian mirror. */
 export async function guestImage(lab: Lab, proxy?: string): Promise<string> {
@@ -24,7 +26,7 @@ export async function guestImage(lab: Lab, proxy?: string): Promise<string> {
     final,
     script: GUEST_SCRIPT,
     proxy,
-    parameters: [base, join(lab.cacheDir, 'archives'), INIT, UDHCPC_SCRIPT, METADATA_SCRIPT, GUEST_INSIDE_SCRIPT],
+    parameters: [base, join(lab.cacheDir, 'archives'), ...TEXTS],
   });
   const file = join(final, 'guest.raw');
   if (existsSync(file)) return file;
@@ -36,5 +38,5 @@ export async function guestImage(lab: Lab, proxy?: string): Promise<string> {
 }
 
 export function guestKey(baseKey: string): string {
-  return digest(JSON.stringify([baseKey, GUEST_SCRIPT, GUEST_INSIDE_SCRIPT, INIT, UDHCPC_SCRIPT, METADATA_SCRIPT]), 16);
+  return digest(JSON.stringify([baseKey, GUEST_SCRIPT, ...TEXTS]), 16);
 }

@@ -5,7 +5,7 @@
 
 /** Parameters: final directory, building directory, root of the base, directory for packages, then the texts. */
 export const GUEST_SCRIPT = `
-final=$1 build=$2 base=$3 archives=$4 init=$5 dhcp=$6 metadata=$7 inside=$8
+final=$1 build=$2 base=$3 archives=$4 init=$5 dhcp=$6 metadata=$7 screen=$8 inside=$9
 [ -e "$final" ] && exit 0
 rm -rf --one-file-system "$build"
 mkdir -p "$build"/upper "$build"/work "$build"/root "$archives"/partial
@@ -27,6 +27,7 @@ chroot "$root" apt-get install -y --download-only --no-install-recommends -o APT
 printf '%s' "$init" > "$root"/tmp/init
 printf '%s' "$dhcp" > "$root"/tmp/udhcpc.sh
 printf '%s' "$metadata" > "$root"/tmp/metadata.sh
+printf '%s' "$screen" > "$root"/tmp/screen.sh
 chroot "$root" sh -eu -c "$inside" guest "$kernel"
 mv "$root"/tmp/guest.raw "$root"/tmp/version "$build"/
 umount -R "$root"/dev "$root"/proc "$root"/run "$root"/tmp "$root"/etc/resolv.conf "$root"/var/cache/apt/archives
@@ -69,7 +70,7 @@ done
 (cd tree && mkdir -p proc sys dev run tmp root/.ssh sbin usr/bin usr/sbin mnt etc/dropbear var/log)
 for applet in $(busybox --list-full); do [ -e "tree/$applet" ] || ln -s /bin/busybox "tree/$applet"; done
 mv init tree/init
-mv udhcpc.sh metadata.sh tree/etc/
+mv udhcpc.sh metadata.sh screen.sh tree/etc/
 printf '#!/bin/sh\\npoweroff -f\\n' > tree/etc/acpi/PWRF/00000080
 chmod 755 tree/init tree/etc/*.sh tree/etc/acpi/PWRF/00000080
 printf 'root:*:0:0:root:/root:/bin/sh\\n' > tree/etc/passwd

@@ -14,6 +14,7 @@ export const CAPABILITIES = [
   'metering',
   'load-balancer',
   'instance-survival',
+  'desktops',
 ] as const;
 
 export type Capability = (typeof CAPABILITIES)[number];

@@ -1,5 +1,6 @@
 // The resolved cluster: the spec with every default filled in and every name looked up.
 // Everything below `spec` reads this and never the YAML.
+import type { Acme } from './acme.ts';
 import type { AlertReceivers } from './alert-receivers.ts';
 import type { Ldap } from './ldap.ts';
 import type { Capability } from './capability.ts';
@@ -137,6 +138,7 @@ export interface TlsOptions {
   /** The user's own certificate for the public VIP (PEM files beside the spec). */
   readonly publicCertificate?: string;
   readonly publicKey?: string;
+  readonly acme?: Acme;
 }
 
 /** Limits of twin hosts; the lab has its own defaults. */

@@ -79,6 +79,11 @@ export interface EndpointContribution {
    * Longer than what a request may keep all workers of the service busy: they cannot answer the check meanwhile.
    */
   readonly cutSessionsAfter?: number;
+  /** It has its VIP to itself, which may face the Internet: components/haproxy/edge.ts. */
+  readonly edge?: {
+    /** Networks whose connections begin with a PROXY header. */
+    readonly proxyFrom: readonly string[];
+  };
   /** Of a service whose threads each take one request: the balancer sends it no more than it can answer at once. */
   readonly uwsgi?: {
     readonly file: string;
@@ -139,6 +144,8 @@ export interface CertificateContribution {
   /** Addresses and names in it: those of the host on these uses, and of these VIPs. */
   readonly uses: readonly NetworkUse[];
   readonly vips?: readonly string[];
+  /** Without the names of these VIPs. */
+  readonly addressesOnly?: boolean;
   /**
    * Names and addresses of all members are in every member's. For clients that check whichever member they reach against the
    * name of the first one they tried: Python's kombu does, and could not go to another broker.
@@ -292,6 +299,8 @@ export interface Component {
   readonly when?: (cluster: Cluster) => boolean;
   /** Debian packages; installed in one transaction per host before anything is configured. */
   readonly packages?: readonly string[];
+  /** On each of its hosts, before that transaction: an installation that needs a check first. */
+  readonly beforePackages?: readonly Resource[];
   /** Packages of others that Debian does not install beside these. */
   readonly conflicts?: readonly string[];
   /** It needs of the kernel what containers do not have: twins of its hosts are given one of their own. */

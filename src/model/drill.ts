@@ -40,6 +40,7 @@ export const DRILL_FAULTS = [
   'clock-jump',
   'memory-exhausted',
   'disturbances',
+  'live-migration',
 ] as const;
 export type DrillFaultKind = (typeof DRILL_FAULTS)[number];
 
@@ -56,6 +57,7 @@ export const PROBE_NAMES = [
   'instance-records',
   'instance-boot',
   'dashboard-session',
+  'desktop-echo',
   'control',
 ] as const;
 export type ProbeName = (typeof PROBE_NAMES)[number];

@@ -19,6 +19,7 @@ export const CAPABILITY_WORDS: Readonly<Record<Capability, string>> = {
   metering: 'metrics',
   'load-balancer': 'making load balancers',
   'instance-survival': 'the instances on it',
+  desktops: 'screens of desktops',
 };
 
 /** Follows a count or a kind of instances. */
@@ -49,6 +50,7 @@ export const PROBE_WORDS: Readonly<Record<ProbeName, string>> = {
   'instance-records': 'all instances of a host',
   'instance-boot': 'starting instances',
   'dashboard-session': 'the dashboard',
+  'desktop-echo': 'an open desktop',
   control: 'the measuring itself',
 };
 
@@ -66,5 +68,6 @@ export const WITHOUT: Readonly<Record<ProbeName, string>> = {
   'instance-records': 'The last instance of the host was away for',
   'instance-boot': 'Nobody could start an instance for',
   'dashboard-session': 'The dashboard was away for',
+  'desktop-echo': 'The screen of a desktop was away for',
   control: 'The measuring machine itself paused for',
 };

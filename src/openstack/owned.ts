@@ -141,7 +141,7 @@ type Setting =
   | { readonly kind: 'key pair'; readonly user: string; readonly name: string }
   | { readonly kind: 'compute quota'; readonly project: string }
   | {
-      readonly kind: 'flavor property' | 'volume type property' | 'instance metadata';
+      readonly kind: 'flavor property' | 'volume type property' | 'instance metadata' | 'instance tag';
       readonly id: string;
       readonly name: string;
     };
@@ -149,8 +149,8 @@ type Setting =
 /** The caller has a record of having set it, or has checked the object that it is set on. */
 export async function removeSetting(session: Session, setting: Setting, signal?: AbortSignal): Promise<void> {
   const [service, path] = addressOf(setting);
-  // From 2.10 on, Nova takes the user of a key pair; before, it would delete the caller's own.
-  const version = service === 'compute' ? { version: '2.10' } : {};
+  // From 2.10 on, Nova takes the user of a key pair; before, it would delete the caller's own. Tags came with 2.26.
+  const version = service === 'compute' ? { version: setting.kind === 'instance tag' ? '2.26' : '2.10' } : {};
   await session.request(service, { method: 'DELETE', path, signal, ...version });
 }
 
@@ -170,6 +170,8 @@ function addressOf(setting: Setting): readonly [Service, string] {
       return ['volume', pathOf('types', setting.id, 'extra_specs', setting.name)];
     case 'instance metadata':
       return ['compute', pathOf('servers', setting.id, 'metadata', setting.name)];
+    case 'instance tag':
+      return ['compute', pathOf('servers', setting.id, 'tags', setting.name)];
   }
 }
 

@@ -118,7 +118,7 @@ interface Endpoint {
   readonly token: string;
 }
 
-async function send<T>(client: HttpClient, { service, root, token }: Endpoint, call: ApiCall): Promise<T> {
+export async function send<T>(client: HttpClient, { service, root, token }: Endpoint, call: ApiCall): Promise<T> {
   const sent = await exchange(client, `${service} ${call.method ?? 'GET'} ${call.path.split('?')[0]}`, {
     method: call.method ?? 'GET',
     url: `${root}${call.path}`,
@@ -163,7 +163,7 @@ async function issueToken(client: HttpClient, login: Login | CredentialLogin, si
   return { token, content: (JSON.parse(answer.body) as TokenBody).token };
 }
 
-async function exchange(client: HttpClient, what: string, request: HttpRequest): Promise<HttpAnswer> {
+export async function exchange(client: HttpClient, what: string, request: HttpRequest): Promise<HttpAnswer> {
   let answer: HttpAnswer;
   try {
     answer = await client.request(request);

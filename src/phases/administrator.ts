@@ -4,6 +4,7 @@ import { regionOf } from '../components/oslo/identity.ts';
 import type { ClusterContext } from '../model/component.ts';
 import type { HttpTrust } from '../net/http.ts';
 import type { Login } from '../openstack/session.ts';
+import { publicAuthorities } from './public-trust.ts';
 import type { Run } from './run.ts';
 
 export function administrator(ctx: ClusterContext): Login {
@@ -21,6 +22,6 @@ export function trustOf({ input, context }: Pick<Run, 'input' | 'context'>): Htt
   const addresses = Object.fromEntries(
     input.cluster.vips.flatMap(({ dnsName, address }) => (dnsName === undefined ? [] : [[dnsName, address]])),
   );
-  // The user's own certificate is not signed by the internal CA.
-  return input.publicCertificate === undefined ? { addresses, ca: context.identity.caCertificate } : { addresses };
+  const ca = publicAuthorities({ input, context });
+  return ca === undefined ? { addresses } : { addresses, ca };
 }

@@ -1,9 +1,11 @@
 // A user of the cloud, made for one run: what `verify` does everything as, and whose instance drills probe.
 // Speaks to the public endpoints only, from where this program runs: in the lab that is outside of the twins.
 import { join } from 'node:path';
+import { edgeOrigin, edgeVip } from '../model/desktop-edge.ts';
 import { HastackError } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
 import { httpClient } from '../net/http.ts';
+import type { PortalAccess } from '../net/portal.ts';
 import { vncGreeting } from '../net/vnc.ts';
 import { logInToDashboard } from '../openstack/dashboard.ts';
 import { benchFor } from '../operations/verify/bench.ts';
@@ -16,6 +18,7 @@ import { guestAccess } from '../remote/guest-ssh.ts';
 import { claimVerify } from '../store/verify-owner.ts';
 import { administrator, trustOf } from './administrator.ts';
 import { clusterContext, contributionsOf, urlAt } from './context.ts';
+import { edgeAuthorities } from './public-trust.ts';
 import type { Run } from './run.ts';
 
 export interface UserOptions {
@@ -115,13 +118,22 @@ function toolsOf(run: Run, guests: VerifyTools['guests']): VerifyTools {
   const { clock } = run.engine;
   const trust = trustOf(run);
   const client = httpClient({ clock, connection: 'fresh', trust });
+  const edge = edgeOf(run);
   return {
+    ...(edge && { portal: { edge, consoleTrust: trust } }),
     client,
     clock,
     guests,
     vnc: (url, signal) => vncGreeting({ url, trust, clock, deadlineMs: VNC_MS, signal }),
     dashboard: async (login) => (await logInToDashboard({ ...login, client })).path,
   };
+}
+
+function edgeOf(run: Run): PortalAccess | undefined {
+  const vip = edgeVip(run.input.cluster);
+  if (vip === undefined) return undefined;
+  const [{ addresses = {} }, ca] = [trustOf(run), edgeAuthorities(run, vip.name)];
+  return { origin: edgeOrigin(vip), trust: ca === undefined ? { addresses } : { addresses, ca } };
 }
 
 export function dashboardOf({ context, input }: Run): string | undefined {

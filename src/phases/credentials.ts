@@ -3,6 +3,7 @@
 import type { ClusterContext } from '../model/component.ts';
 import { writePrivate } from '../store/state-directory.ts';
 import { clusterContext } from './context.ts';
+import { publicAuthorities } from './public-trust.ts';
 import type { Run } from './run.ts';
 import { writeEnvFile } from '../formats/env-file-write.ts';
 import { regionOf } from '../components/oslo/identity.ts';
@@ -15,7 +16,11 @@ export interface CredentialFile {
 }
 
 /** `caPath`: where ca.crt will be, absolute; undefined when users' machines trust the public certificate by themselves. */
-function credentialFiles(ctx: ClusterContext, caPath: string | undefined): readonly CredentialFile[] {
+function credentialFiles(
+  ctx: ClusterContext,
+  caPath: string | undefined,
+  ca = ctx.caCertificate(),
+): readonly CredentialFile[] {
   const url = ctx.endpointUrl('identity', 'public');
   const region = regionOf(ctx);
   const password = ctx.secret('keystone/admin');
@@ -49,7 +54,7 @@ function credentialFiles(ctx: ClusterContext, caPath: string | undefined): reado
     ...(caPath === undefined ? {} : { OS_CACERT: caPath }),
   };
   return [
-    { name: 'ca.crt', content: ctx.caCertificate() },
+    { name: 'ca.crt', content: ca },
     { name: 'clouds.yaml', content: stringify(clouds) },
     { name: 'openrc', content: writeEnvFile({ '': openrc }, { exported: true }) },
   ];
@@ -62,9 +67,9 @@ function credentialFiles(ctx: ClusterContext, caPath: string | undefined): reado
 export function writeCredentials({ input, context }: Pick<Run, 'input' | 'context'>): string | undefined {
   if (!context.deployed.some(({ component }) => component.id === 'keystone')) return undefined;
   const directory = join(input.stateRoot, 'credentials');
-  // The user's own certificate is not signed by the internal CA.
-  const caPath = input.publicCertificate === undefined ? resolve(directory, 'ca.crt') : undefined;
-  for (const each of credentialFiles(clusterContext(context), caPath)) {
+  const ca = publicAuthorities({ input, context });
+  const caPath = ca === undefined ? undefined : resolve(directory, 'ca.crt');
+  for (const each of credentialFiles(clusterContext(context), caPath, ca)) {
     writePrivate(join(directory, each.name), each.content);
   }
   return directory;

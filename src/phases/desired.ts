@@ -52,6 +52,7 @@ function demandOf(deployed: readonly Deployed[], host: string): PackageDemand {
   return {
     names: here.flatMap((component) => component.packages ?? []),
     units: here.flatMap((component) => component.units ?? []),
+    before: here.flatMap((component) => component.beforePackages ?? []),
   };
 }
 

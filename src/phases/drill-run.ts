@@ -137,11 +137,11 @@ function probeTargets(run: Run, options: DrillOptions): ProbeTargets {
   // By address: what is measured is the VIP, not the resolver. The certificate is still checked for its name.
   url.hostname = vip.address;
   const dashboard = dashboardOf(run);
+  const { ca } = trustOf(run);
   return {
     vantage: 'outside',
     trust: {
-      // The user's own certificate is not signed by the internal CA.
-      ...(run.input.publicCertificate === undefined && { ca: ctx.caCertificate() }),
+      ...(ca !== undefined && { ca }),
       ...(vip.dnsName === undefined ? {} : { servername: vip.dnsName }),
     },
     login: {

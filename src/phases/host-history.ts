@@ -5,6 +5,7 @@ import { PROMETHEUS_PORT } from '../components/monitoring/prometheus.ts';
 import { sh } from '../remote/shell.ts';
 import type { Transport } from '../remote/transport.ts';
 import { askMonitor, monitorsOf } from './ask-monitoring.ts';
+import type { Answer } from './ask-monitoring.ts';
 import type { ContextInput } from './context.ts';
 
 const DAYS = 30;
@@ -27,15 +28,24 @@ interface Asking {
   readonly signal?: AbortSignal | undefined;
 }
 
-export async function hostHistory({ context, transport, signal }: Asking, host: string): Promise<HostHistory> {
+export async function hostHistory(asking: Asking, host: string): Promise<HostHistory> {
+  const answer = await askPrometheus(asking, (url) => requestOf(url, host));
+  return answer !== 'none' && 'said' in answer ? { series: seriesIn(answer.said) } : answer;
+}
+
+/** `request`: arguments of curl for the Prometheus at this URL. */
+export async function askPrometheus(
+  { context, transport, signal }: Asking,
+  request: (url: string) => string,
+): Promise<Answer | 'none'> {
   const monitors = monitorsOf(context, PROMETHEUS_PORT);
   if (monitors.length === 0) return 'none';
   const reasons: string[] = [];
   // All have the same. One that is being worked on itself may be away.
   for (const { host: monitor, url } of monitors) {
     // oxlint-disable-next-line no-await-in-loop
-    const answer = await askedThere({ transport, signal }, monitor, requestOf(url, host));
-    if ('said' in answer) return { series: seriesIn(answer.said) };
+    const answer = await askedThere({ transport, signal }, monitor, request(url));
+    if ('said' in answer) return answer;
     reasons.push(answer.why);
   }
   return { why: reasons.join('; ') };

@@ -3,7 +3,8 @@ import type { HostNeeds, WantedPort } from '../checks/check.ts';
 import { spaceNeeds } from '../checks/needs.ts';
 import { memoryBudget } from '../components/shared/memory-budget.ts';
 import { bridgePorts, SWITCH_UNIT } from '../components/shared/open-vswitch.ts';
-import { balancedVips } from '../components/shared/vips.ts';
+import { balancedVips, portsAtVip } from '../components/shared/vips.ts';
+import { CHALLENGE_PORT, acmeVips } from '../model/acme.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import type { Audience } from '../model/vip.ts';
 import { contributionsOf, vipOf } from './context.ts';
@@ -36,16 +37,19 @@ function portsOn(cluster: Cluster, host: Host, deployed: readonly Deployed[]): r
     vipOf: (component: string, audience: Audience) => vipOf({ cluster, deployed }, component, audience),
   };
   const served = contributionsOf('endpoint', cluster, deployed).flatMap((endpoint) =>
-    (balances ? balancedVips(ctx, endpoint) : []).map(({ address }) => ({
-      component: 'haproxy',
-      protocol: 'tcp' as const,
-      port: endpoint.port,
-      address,
-    })),
+    (balances ? balancedVips(ctx, endpoint) : []).flatMap(({ address }) =>
+      portsAtVip(endpoint).map((port) => ({ component: 'haproxy', protocol: 'tcp' as const, port, address })),
+    ),
   );
+  const challenges = (balances ? acmeVips(cluster) : []).map(({ address }) => ({
+    component: 'acme',
+    protocol: 'tcp' as const,
+    port: CHALLENGE_PORT,
+    address,
+  }));
   const key = (each: WantedPort): string => `${each.protocol} ${each.port}`;
   // The same port on several addresses is one question: who else has it.
-  return [...new Map([...served, ...own].map((each) => [key(each), each])).values()];
+  return [...new Map([...served, ...challenges, ...own].map((each) => [key(each), each])).values()];
 }
 
 /** A socket's connections are served by the service of the same name. */

@@ -16,6 +16,7 @@ import { contributionsOf } from './context.ts';
 import type { Deployed, Identity } from './context.ts';
 import { ensureRings, wantedRing } from './key-rings.ts';
 import { placeholderIdentity } from './placeholder-identity.ts';
+import { vipsWithOwnCertificate } from './public-certificate.ts';
 
 export const CA_CERTIFICATE = 'ca/certificate';
 export const CA_KEY = 'ca/key';
@@ -246,7 +247,7 @@ async function ensureLeaf(input: IdentityInput, ca: PemPair, leaf: Leaf): Promis
 
 /** The user's own, or the kept one when it need not be renewed. */
 function goodLeaf(wish: IdentityWish, keeper: SecretReader | undefined, leaf: Leaf): PemPair | undefined {
-  if (leaf.wanted.name === 'haproxy-public' && wish.publicCertificate !== undefined) return wish.publicCertificate;
+  if (vipsWithOwnCertificate(wish).some((vip) => leaf.wanted.name === `haproxy-${vip}`)) return wish.publicCertificate;
   const kept = keeper === undefined ? undefined : keptPair(keeper, secretOf(leaf));
   return kept !== undefined && isGood(kept, leafRequest(wish.cluster, leaf), wish) ? kept : undefined;
 }
@@ -270,7 +271,10 @@ function leafRequest(cluster: Cluster, { wanted, host }: Leaf): LeafRequest {
   const own = networks.flatMap((network) => hosts.flatMap(({ addresses }) => addresses[network] ?? []));
   return {
     commonName: host,
-    dnsNames: [...(wanted.uses.length > 0 ? named : []), ...vips.flatMap((vip) => vip.dnsName ?? [])],
+    dnsNames: [
+      ...(wanted.uses.length > 0 ? named : []),
+      ...(wanted.addressesOnly === true ? [] : vips.flatMap((vip) => vip.dnsName ?? [])),
+    ],
     addresses: [...new Set([...own, ...vips.map((vip) => vip.address)])],
   };
 }

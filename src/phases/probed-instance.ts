@@ -9,6 +9,7 @@ import { need, userLogin } from '../operations/verify/bench.ts';
 import type { Bench } from '../operations/verify/bench.ts';
 import { takeSteps } from '../operations/verify/engine.ts';
 import { VERIFY_STEPS } from '../operations/verify/steps.ts';
+import { desktopStep } from '../operations/verify/steps/desktop.ts';
 import { COMPUTE_VERSION } from '../operations/verify/steps/instances.ts';
 import { awaitMoved, moveLive } from '../operations/verify/steps/migration.ts';
 import { neighboursStep, writersStep } from '../operations/verify/steps/neighbours.ts';
@@ -50,6 +51,7 @@ export async function probedInstance(
   const records = probes.has('instance-records') && bench.settings.services.has('cinder');
   const wanted = [
     ...upToReached,
+    ...(probes.has('desktop-echo') && bench.tools.portal !== undefined ? [desktopStep] : []),
     ...(records || probes.has('instance-disk') ? [volumeStep, attachStep] : []),
     ...(records && drills.some(({ neighbours }) => neighbours === true) ? [neighboursStep] : []),
     ...drills.flatMap(({ writersOn }) => (records && writersOn !== undefined ? [writersStep(writersOn)] : [])),
@@ -77,6 +79,7 @@ function reachedBy(run: Run, bench: Bench): ProbedInstance['reached'] {
   const [, other] = need(bench, 'instances');
   return {
     floatingAddress,
+    desktop: bench.made.desktop,
     writes: disk === '' ? undefined : commandAt(bench, floatingAddress, writeForEver(disk)),
     recorders:
       volume &&

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createCa, issueLeaf } from '../lib/x509.ts';
 import type { PemPair } from '../lib/x509.ts';
 import { HastackError } from '../model/error.ts';
-import { publicCertificate } from './public-certificate.ts';
+import { publicCertificate, vipsWithOwnCertificate } from './public-certificate.ts';
 import type { PemFiles } from './public-certificate.ts';
 
 const NOW = Date.UTC(2026, 5, 1);
@@ -88,4 +88,14 @@ describe('publicCertificate', () => {
     expect(refusal(files(pair.certificate, pair.key, NOW + 826 * DAY))).toContain('expired on');
     expect(refusal(files(pair.certificate, pair.key, NOW - 2 * DAY))).toContain('not valid before');
   });
+});
+
+it("is the desktop portal's certificate too, only where it covers that name", async () => {
+  const desk = { ...vip, name: 'desk', dnsName: 'desk.example.org' };
+  const withPortal = { vips: [vip, desk], services: { desktops: { vip: 'desk' } } };
+  expect(vipsWithOwnCertificate({ cluster: withPortal, publicCertificate: pair })).toEqual(['public']);
+  expect(vipsWithOwnCertificate({ cluster: withPortal, publicCertificate: await issue('*.example.org') })).toEqual([
+    'public',
+    'desk',
+  ]);
 });

@@ -4,6 +4,7 @@
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import type { Cluster } from '../model/cluster.ts';
+import { edgeVip } from '../model/desktop-edge.ts';
 import { HastackError } from '../model/error.ts';
 import type { UserCertificate } from './identity.ts';
 
@@ -27,6 +28,18 @@ export function publicCertificate(cluster: Pick<Cluster, 'vips'>, files: PemFile
   checkName(cluster, certificate.file, leaf);
   checkDates(certificate.file, leaf, now);
   return { certificate: ended(certificate.text), key: ended(key.text) };
+}
+
+/** The public VIP, and that of the desktop portal if the certificate covers its name too. */
+export function vipsWithOwnCertificate(given: {
+  readonly cluster: Pick<Cluster, 'vips' | 'services'>;
+  readonly publicCertificate?: UserCertificate | undefined;
+}): readonly string[] {
+  if (given.publicCertificate === undefined) return [];
+  const edge = edgeVip(given.cluster);
+  const covers = (name: string): boolean =>
+    new X509Certificate(given.publicCertificate?.certificate ?? '').checkHost(name) !== undefined;
+  return edge?.dnsName !== undefined && covers(edge.dnsName) ? ['public', edge.name] : ['public'];
 }
 
 function readCertificate({ file, text }: PemFiles['certificate']): X509Certificate {

@@ -1,7 +1,8 @@
 // Two that want the same port of one VIP: services, or a section that the spec adds to haproxy.cfg. HAProxy starts all the
 // same, and every other connection reaches the wrong one. Manual: https://docs.haproxy.org/3.0/configuration.html, bind
 import { COMPONENTS } from '../components/registry.gen.ts';
-import { balancedVips } from '../components/shared/vips.ts';
+import { balancedVips, portsAtVip } from '../components/shared/vips.ts';
+import { CHALLENGE_PORT, acmeVips } from '../model/acme.ts';
 import type { Cluster, FileOverrides } from '../model/cluster.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
@@ -20,7 +21,8 @@ interface Claim {
 }
 
 export function sharedPortFindings(cluster: Cluster, positionOf: (path: SpecPath) => Position): readonly Finding[] {
-  const services = servicePorts(cluster);
+  const challenges = acmeVips(cluster).map(({ address }) => ({ owner: 'tls.acme', address, port: CHALLENGE_PORT }));
+  const services = [...servicePorts(cluster), ...challenges];
   const { all, hosts } = cluster.overrides;
   const added = [
     ...addedPorts(all, ['config']),
@@ -53,7 +55,9 @@ function servicePorts(cluster: Cluster): readonly Claim[] {
   return ctx
     .contributions('endpoint')
     .flatMap((endpoint) =>
-      balancedVips(ctx, endpoint).map(({ address }) => ({ owner: endpoint.name, address, port: endpoint.port })),
+      balancedVips(ctx, endpoint).flatMap(({ address }) =>
+        portsAtVip(endpoint).map((port) => ({ owner: endpoint.name, address, port })),
+      ),
     );
 }
 

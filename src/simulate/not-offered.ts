@@ -21,6 +21,7 @@ const GIVEN_BY: Readonly<Record<Capability, string>> = {
   metering: 'gnocchi',
   'load-balancer': 'octavia',
   'instance-survival': 'nova',
+  desktops: 'desktops',
 };
 
 /** Those that need no host for instances. */

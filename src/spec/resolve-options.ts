@@ -1,6 +1,7 @@
 // The part of a cluster that is neither topology nor services: promises, access, packages, TLS, lab.
 import { join } from 'node:path';
 import type { Availability, Cluster, LabOptions } from '../model/cluster.ts';
+import { resolveAcme } from './acme.ts';
 import type { Defaults } from './defaults.ts';
 import { entriesOf, given, withoutUndefined } from './lookup.ts';
 import { filesOf } from './resolve-services.ts';
@@ -43,6 +44,10 @@ export function resolveAccess(spec: ClusterSpec, directory: string, defaults: De
       }),
       ...given('publicCertificate', beside(certificate?.certificate)),
       ...given('publicKey', beside(certificate?.key)),
+      ...given(
+        'acme',
+        resolveAcme(spec, (path) => relativeTo(directory, path), defaults),
+      ),
     },
     firewall: defaults.take(['firewall'], spec.firewall, {
       value: 'managed',

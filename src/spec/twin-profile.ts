@@ -30,7 +30,7 @@ export interface TwinnedCluster {
 }
 
 export function layTwinProfile(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
-  const steps = [layCeph, layNfs, laySwift, layLdap, layServices, layTunnels, layConfig, layAccess, layHosts];
+  const steps = [layCeph, layNfs, laySwift, layLdap, layAcme, layServices, layTunnels, layConfig, layAccess, layHosts];
   let current: TwinnedCluster = { cluster, differences: [] };
   for (const step of steps) {
     const next = step(current.cluster, settings);
@@ -83,6 +83,22 @@ function layLdap(cluster: Cluster): TwinnedCluster {
   const values = { real: cluster.ldap.servers.join(', '), twin: 'unreachable, unless they run in the lab' };
   const reason = "the lab has no uplink: log-ins, roles and courses of the directory's users are not rehearsed";
   return { cluster, differences: [difference('services.keystone.ldap.servers', values, reason)] };
+}
+
+/** `.invalid` never resolves (RFC 6761). */
+const NO_DIRECTORY = 'https://acme.invalid/directory';
+
+/** The agent is deployed, and rehearses a CA that is down. Only a test CA on one of the twins is kept. */
+function layAcme(cluster: Cluster): TwinnedCluster {
+  const { acme } = cluster.tls;
+  const server = acme?.directory.split(/[/:]/)[3];
+  if (acme === undefined || cluster.hosts.some(({ addresses }) => Object.values(addresses).includes(server ?? '')))
+    return { cluster, differences: [] };
+  const reason = 'twins never contact a real CA: they keep the certificates of the internal one';
+  return {
+    cluster: { ...cluster, tls: { ...cluster.tls, acme: { ...acme, directory: NO_DIRECTORY } } },
+    differences: [difference('tls.acme.directory', { real: acme.directory, twin: NO_DIRECTORY }, reason)],
+  };
 }
 
 const UNSET = "hastack's default";

@@ -64,6 +64,9 @@ function ofHost(host: (typeof HOSTS)[number]): readonly (readonly [string, strin
     constant('hastack_unit_active', 1, ',unit="memcached.service"'),
     constant('hastack_unit_active', 1, `,unit="ceph-mon@${host}.service"`),
     constant('hastack_certificate_end_seconds', 5_184_000, ',file="galera.crt"'),
+    // By ACME: 16 days before its end, its renewal is not even due.
+    constant('hastack_certificate_end_seconds', 1_382_400, ',file="haproxy-public.pem"'),
+    constant('hastack_acme_overdue_seconds', 400_000, ',name="cloud.example.org"'),
     ...['backup', 'restore', 'drill', 'watched'].map((what) => constant('hastack_done_seconds', 0, `,what="${what}"`)),
     ...HOSTS.flatMap((server) => [
       constant('haproxy_server_status', 1, `,proxy="keystone",server="${server}",state="UP"`),
@@ -74,6 +77,9 @@ function ofHost(host: (typeof HOSTS)[number]): readonly (readonly [string, strin
     [`haproxy_backend_http_responses_total{host="${host}",proxy="keystone",code="2xx"}`, '0+100x240'],
     constant('haproxy_backend_http_responses_total', 0, ',proxy="keystone",code="5xx"'),
     constant('haproxy_backend_current_queue', 0, ',proxy="keystone"'),
+    constant('hastack_portal_connect_failures_total', 0, ',reason="console"'),
+    // Students open desktops that are off all day.
+    [`hastack_portal_connect_failures_total{host="${host}",reason="not_running"}`, '0+30x240'],
     constant('mysql_up', 1),
     constant('mysql_global_status_wsrep_cluster_status', 1),
     constant('mysql_global_status_wsrep_cluster_size', 3),
@@ -134,6 +140,7 @@ export const ALERT_CASES: readonly AlertCase[] = [
   { alert: 'RequestsFail', but: all(/code="5xx"/, '0+10x20 200x220') },
   { alert: 'RequestsWait', but: all(/current_queue{host="ctl1"/, '7x20 0x220') },
   { alert: 'DatabaseStopped', but: all(/mysql_up{host="ctl3"/, '0x20 1x220') },
+  { alert: 'ScreensFail', but: all(/host="ctl1",reason="console"/, '0+30x20 600x220') },
   { alert: 'DatabaseRefuses', but: all(/cluster_status/, '0x20 1x220') },
   { alert: 'DatabaseLastMember', but: all(/cluster_size/, '1x20 3x220') },
   { alert: 'DatabaseHeldUp', but: all(/paused_ns{host="ctl1"/, '0+6000000000x20 120000000000x220') },
@@ -167,6 +174,7 @@ export const ALERT_CASES: readonly AlertCase[] = [
     but: all(/unit_active{host="ctl[23]".*ceph-mon/, '_x20 1x220'),
   },
   { alert: 'CertificateEnds', but: all(/certificate_end_seconds{host="ctl3"/, '100000x20 5184000x220') },
+  { alert: 'CertificateNotRenewed', but: all(/acme_overdue_seconds{host="ctl3"/, '0x20 400000x220') },
   { alert: 'BackupOld', but: all(/what="backup"/, YEAR_AGO) },
   // Never taken: it counts how long the cluster has been watched.
   {

@@ -1,9 +1,9 @@
 // A page in the system's Chromium, driven by playwright-core, with a record of its requests and uncaught errors.
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import process from 'node:process';
 import { chromium } from 'playwright-core';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 
 const PROGRAM = ['chromium', 'chromium-browser', 'google-chrome']
   .flatMap((name) => (process.env['PATH'] ?? '').split(delimiter).map((directory) => join(directory, name)))
@@ -23,9 +23,22 @@ export interface Tab {
   readonly close: () => Promise<void>;
 }
 
-export async function openTab(): Promise<Tab> {
+/** `inside`: a network namespace to run in, and a directory for the script that enters it. */
+export async function openBrowser(
+  args: readonly string[] = [],
+  inside?: { readonly netnsPath: string; readonly directory: string },
+): Promise<Browser> {
   if (PROGRAM === undefined) throw new Error('chromium is not on the PATH');
-  const browser = await chromium.launch({ executablePath: PROGRAM, args: ['--disable-gpu', ...OFFLINE] });
+  const executablePath = inside === undefined ? PROGRAM : join(inside.directory, 'chromium');
+  if (inside !== undefined)
+    writeFileSync(executablePath, `#!/bin/sh\nexec nsenter --net='${inside.netnsPath}' '${PROGRAM}' "$@"\n`, {
+      mode: 0o755,
+    });
+  return chromium.launch({ executablePath, args: ['--disable-gpu', ...OFFLINE, ...args] });
+}
+
+export async function openTab(): Promise<Tab> {
+  const browser = await openBrowser();
   // Without transitions, contrast is measured on final colours.
   const page = await browser.newPage({ viewport: DESKTOP, locale: 'en-GB', reducedMotion: 'reduce' });
   page.setDefaultTimeout(DEADLINE_MS);

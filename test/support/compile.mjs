@@ -1,8 +1,10 @@
-// Global set-up of the tests: `#knowledge/*` and `#programs/*` are up to date before any of them imports it.
+// Global set-up of the tests: `#knowledge/*`, `#programs/*` and `#bundles/*` are up to date before any of them imports it.
 import { compileKnowledge } from '../../scripts/knowledge/compile.mjs';
 import { compilePrograms } from '../../scripts/programs/compile.mjs';
+import { compilePortal } from '../../scripts/programs/portal.mjs';
 
 export async function setup() {
   compilePrograms();
+  await compilePortal();
   await compileKnowledge();
 }

@@ -5,6 +5,7 @@ import type { ClusterContext } from '../../src/model/component.ts';
 import { clusterContext } from '../../src/phases/context.ts';
 import { clusterComponents } from '../../src/phases/desired.ts';
 import { fakeIdentity } from './fake-identity.ts';
+import { withAcme } from './sample-acme.ts';
 import { cloudCluster } from './sample-cluster.ts';
 
 const CONTROLLERS = { hosts: ['ctl1', 'ctl2', 'ctl3'] };
@@ -28,12 +29,12 @@ export function monitoredCluster(): Cluster {
   };
 }
 
-/** No spec gives Galera and a mirror at once, but every alert is about one of them. */
+/** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops. */
 function withMirror(cluster: Cluster): Cluster {
-  return { ...cluster, services: { ...cluster.services, drbd: PAIR, mariadb: PAIR } };
+  return { ...cluster, services: { ...cluster.services, drbd: PAIR, mariadb: PAIR, desktops: CONTROLLERS } };
 }
 
-export function monitoredContext(cluster = withMirror(monitoredCluster())): ClusterContext {
+export function monitoredContext(cluster = withAcme(withMirror(monitoredCluster()))): ClusterContext {
   const deployed = clusterComponents(cluster, COMPONENTS);
   return clusterContext({ cluster, deployed, identity: fakeIdentity(cluster, deployed) });
 }

@@ -7,12 +7,14 @@ import { externalNetworkOf } from '../../src/operations/verify/external-network.
 import { requireCluster } from '../../src/spec/check.ts';
 import { loadSpec } from '../../src/spec/load.ts';
 import twins from '../real/specs/twins.json' with { type: 'json' };
+import { writeDirectoryFiles } from '../real/support/slapd.ts';
 import { specOfTwins } from '../real/support/twins-setup.ts';
 
 it.each(Object.entries(twins))('the twins %s have a valid spec with a network for the tenant', async (name, each) => {
   const directory = mkdtempSync(join(tmpdir(), 'hastack-spec-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  writeFileSync(join(directory, 'blank.raw'), Buffer.alloc(1024));
+  for (const image of ['blank.raw', 'guest.raw']) writeFileSync(join(directory, image), Buffer.alloc(1024));
+  writeDirectoryFiles(directory);
   writeFileSync(join(directory, 'cluster.yaml'), specOfTwins(name));
   const cluster = requireCluster(await loadSpec(join(directory, 'cluster.yaml')));
   expect(externalNetworkOf(cluster)?.physicalNetwork).toBe('firstNetworks' in each ? 'residents' : 'external');

@@ -1,9 +1,11 @@
 // HAProxy on every balancer host: TLS on the VIPs, checks that look at the service, sessions moved when a
 // backend dies. It binds the VIPs everywhere (ip_nonlocal_bind), so a VIP that moves finds it listening.
 // A new configuration is checked before it is put in place and taken up by a reload that drops no connection.
+import { acmeVips } from '../../model/acme.ts';
 import type { Cluster, Vip } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
-import type { HostContext } from '../../model/component.ts';
+import type { CertificateContribution, HostContext } from '../../model/component.ts';
+import { edgeVip } from '../../model/desktop-edge.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { FailureRule } from '../../model/failure.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -17,6 +19,7 @@ import { unit } from '../../resources/unit.ts';
 import { beforeOtherWork, hasMirror } from '../shared/mirror.ts';
 import { balancedEndpoints } from '../shared/vips.ts';
 import { HEALTH_PORT, MEASURED, METRICS_PORT, PEERS_PORT, haproxySections } from './config.ts';
+import { addressCertificate } from './edge.ts';
 import {
   MASTER_SOCKET,
   STALE_SESSIONS_PATH,
@@ -42,20 +45,11 @@ export default component({
   title: 'HAProxy',
   roles: ['control', 'balancer'],
   // Of a pair that grows, the old way to the databases holds until Galera has them.
-  after: (cluster) => ['certificates', 'firewall', ...(hasMirror(cluster) ? ['galera'] : [])],
+  after: (cluster) => ['certificates', 'acme', 'firewall', ...(hasMirror(cluster) ? ['galera'] : [])],
   when: (cluster) => 'haproxy' in cluster.services,
   packages: ['haproxy', 'socat'],
   units: ['haproxy.service'],
-  certificates: (cluster) =>
-    balanced(cluster).map((vip) => ({
-      name: `haproxy-${vip.name}`,
-      owner: 'root',
-      group: 'haproxy',
-      uses: [],
-      vips: [vip.name],
-      bundle: true,
-      takenUpBy: { unit: 'haproxy' },
-    })),
+  certificates,
   ports: [{ port: PEERS_PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
   metrics: [{ job: 'haproxy', port: METRICS_PORT, use: 'internal', only: MEASURED }],
   steps: [{ on: 'each', resources: haproxyResources }],
@@ -67,6 +61,23 @@ export default component({
   ],
   failure: haproxyFailure,
 });
+
+function certificates(cluster: Cluster): readonly CertificateContribution[] {
+  const common = { owner: 'root', group: 'haproxy', uses: [], takenUpBy: { unit: 'haproxy' } };
+  const edge = edgeVip(cluster);
+  return [
+    ...balanced(cluster).map((vip) => ({
+      ...common,
+      name: `haproxy-${vip.name}`,
+      vips: [vip.name],
+      // With ACME, the agent writes it.
+      bundle: !acmeVips(cluster).some(({ name }) => name === vip.name),
+    })),
+    ...(edge === undefined
+      ? []
+      : [{ ...common, name: addressCertificate(edge), vips: [edge.name], addressesOnly: true, bundle: true }]),
+  ];
+}
 
 /** VIPs that members of a service hold themselves are theirs. */
 function balanced({ vips }: Cluster): readonly Vip[] {

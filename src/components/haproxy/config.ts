@@ -4,9 +4,11 @@
 import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
 import { isMeasured } from '../../model/cluster.ts';
 import type { Contributed, EndpointContribution, HostContext } from '../../model/component.ts';
+import { challengeFrontends, challengeLines } from '../acme/challenge.ts';
 import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks, serverChecks } from '../shared/balancer.ts';
 import { requestsAtOnce } from '../oslo/uwsgi.ts';
 import { balancedEndpoints, balancedVips } from '../shared/vips.ts';
+import { edgeFrontends } from './edge.ts';
 
 export const HEALTH_PORT = 8404;
 export const PEERS_PORT = 10_001;
@@ -45,10 +47,13 @@ export function haproxySections(ctx: HostContext): readonly HaproxySection[] {
         ['bind', `127.0.0.1:${HEALTH_PORT}`],
         ['monitor-uri', '/alive'],
         ...deafLines(ctx),
+        // The ACME agent tries it here before it orders.
+        ...challengeLines(ctx),
         ['http-request', 'deny'],
       ],
     },
     ...(isMeasured(ctx.cluster) ? [metricsFrontend(ctx)] : []),
+    ...challengeFrontends(ctx),
     ...balancedEndpoints(ctx).flatMap((endpoint) => endpointSections(ctx, endpoint)),
   ];
 }
@@ -91,7 +96,7 @@ function globalSection(ctx: HostContext): HaproxySection {
       ['localpeer', ctx.host.name],
       ['user', 'haproxy'],
       ['group', 'haproxy'],
-      ['maxconn', String(Number(ctx.options('haproxy')['maxConnections'] ?? 20_000))],
+      ['maxconn', String(maxConnections(ctx))],
       ['stats', 'socket', '/run/haproxy/admin.sock', 'mode', '660', 'level', 'admin', 'expose-fd', 'listeners'],
       ['stats', 'timeout', '30s'],
       // After a reload the old process serves its sessions for so long at most.
@@ -101,6 +106,10 @@ function globalSection(ctx: HostContext): HaproxySection {
       ['crt-base', TLS],
     ],
   };
+}
+
+function maxConnections(ctx: HostContext): number {
+  return Number(ctx.options('haproxy')['maxConnections'] ?? 20_000);
 }
 
 function defaultsSection(): HaproxySection {
@@ -131,6 +140,14 @@ function peerLines(ctx: HostContext): readonly Line[] {
 }
 
 function endpointSections(ctx: HostContext, endpoint: Contributed<EndpointContribution>): readonly HaproxySection[] {
+  const backend: HaproxySection = { keyword: 'backend', name: endpoint.name, lines: backendLines(ctx, endpoint) };
+  if (endpoint.edge !== undefined)
+    return [
+      ...balancedVips(ctx, endpoint).flatMap((vip) =>
+        edgeFrontends(endpoint, { vip, maxConnections: maxConnections(ctx), challenges: challengeLines(ctx) }),
+      ),
+      backend,
+    ];
   const frontend: HaproxySection = {
     keyword: 'frontend',
     name: endpoint.name,
@@ -147,7 +164,7 @@ function endpointSections(ctx: HostContext, endpoint: Contributed<EndpointContri
       ['default_backend', endpoint.name],
     ],
   };
-  return [frontend, { keyword: 'backend', name: endpoint.name, lines: backendLines(ctx, endpoint) }];
+  return [frontend, backend];
 }
 
 function bindLines(ctx: HostContext, endpoint: Contributed<EndpointContribution>): readonly Line[] {

@@ -3,6 +3,7 @@
 import { sha256Hex } from '../../lib/hash.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { addressHolders, SERVES } from './alerts/balancers.ts';
+import { DESKTOP_QUERIES } from './desktop-queries.ts';
 
 interface Panel {
   readonly title: string;
@@ -102,5 +103,14 @@ const PANELS: readonly Panel[] = [
     expr: 'time() - max by (what) (hastack_done_seconds)',
     legend: '{{what}}',
     unit: 's',
+  },
+  { title: 'Open screens', job: 'portal', expr: DESKTOP_QUERIES.screens, legend: '{{protocol}}', unit: 'short' },
+  { title: 'Time to connect', job: 'portal', expr: DESKTOP_QUERIES.connectSeconds, legend: 'median', unit: 's' },
+  {
+    title: 'CPUs of the busiest instances',
+    job: 'portal',
+    expr: `topk(10, ${DESKTOP_QUERIES.processors})`,
+    legend: '{{project}}/{{name}}',
+    unit: 'short',
   },
 ];

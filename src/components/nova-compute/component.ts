@@ -17,6 +17,7 @@ import { CEPH_SECRET, CEPH_UUID_SECRET, CONF, novaComputeConf } from './config.t
 import { HOST_SETTINGS_ARGUMENTS, hostSettings } from './host-settings.ts';
 import { computeIdentity } from './identity.ts';
 import {
+  CONSOLE_PORTS,
   LIBVIRT_CERTIFICATE,
   LIBVIRT_TLS_PORT,
   MIGRATION_PORTS,
@@ -74,7 +75,7 @@ export default component({
     { port: MIGRATION_PORTS.first, through: MIGRATION_PORTS.last, protocol: 'tcp', use: 'internal', from: 'members' },
     { port: MIGRATION_SSH_PORT, protocol: 'tcp', use: 'internal', from: 'members' },
     // Consoles, for the proxies on the control hosts.
-    { port: 5900, through: 6899, protocol: 'tcp', use: 'internal', from: 'members' },
+    { port: CONSOLE_PORTS.first, through: CONSOLE_PORTS.last, protocol: 'tcp', use: 'internal', from: 'members' },
   ],
   steps: [
     {

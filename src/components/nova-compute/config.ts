@@ -5,6 +5,7 @@
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { cephUser, poolName } from '../../model/ceph.ts';
 import type { HostContext } from '../../model/component.ts';
+import { DESKTOPS, hasSpice } from '../../model/desktop-edge.ts';
 import { hasDefaultInstancesPath } from '../../model/instance-disks.ts';
 import { cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { cinderSection, clientSection, endpointSection, serviceUserSection } from '../oslo/identity.ts';
@@ -38,6 +39,8 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
       resume_guests_state_on_host_boot: true,
       // 3 s each. Cinder downloads and converts an image that it cannot clone: the default of 3 minutes fails large ones.
       block_device_allocate_retries: 600,
+      // Resetting a desktop re-images its volume. Nova waits 20 s per GiB of the compressed image, then sets ERROR.
+      ...(DESKTOPS in ctx.cluster.services ? { reimage_timeout_per_gb: 300 } : {}),
     },
     cache: cacheSection(ctx),
     placement: client,
@@ -46,6 +49,7 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
     cinder: cinderSection(ctx, NAME),
     service_user: serviceUserSection(ctx, NAME),
     vnc: consoleSection(ctx),
+    ...(hasSpice(ctx.cluster) ? { spice: spiceSection(ctx) } : {}),
     libvirt: libvirtSection(ctx),
     oslo_concurrency: concurrencySection(NAME),
     oslo_messaging_rabbit: RABBIT,
@@ -70,6 +74,12 @@ function consoleSection(ctx: HostContext): OptionTable {
       ? {}
       : { novncproxy_base_url: `https://${vip.dnsName ?? vip.address}:${proxy.port}${proxy.path}` }),
   };
+}
+
+/** Beside VNC, from an instance's next hard reboot on. The portal takes only the token from Nova's URL. */
+function spiceSection(ctx: HostContext): OptionTable {
+  const address = ctx.address('internal');
+  return { enabled: true, agent_enabled: true, server_listen: address, server_proxyclient_address: address };
 }
 
 function libvirtSection(ctx: HostContext): OptionTable {

@@ -5,6 +5,7 @@
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
+import { hasSpice } from '../../model/desktop-edge.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
@@ -31,8 +32,11 @@ import {
   METADATA_SECRET,
   NAME,
   SCHEDULER,
+  SPICE,
+  SPICE_PORT,
   apiProcesses,
 } from './names.ts';
+import { spiceHealth, spiceUnit } from './spice.ts';
 
 const UNITS = [API, METADATA, CONDUCTOR, SCHEDULER, CONSOLE];
 
@@ -58,12 +62,18 @@ export default component({
     'python3-memcache',
     'uwsgi-plugin-python3',
   ],
-  // The other console proxies come with the package and stay held: nothing configures them.
-  units: [...UNITS, 'nova-spicehtml5proxy', 'nova-serialproxy'].map((name) => `${name}.service`),
+  // The other console proxies come with the package and stay held, unless desktops need the one for SPICE.
+  units: [...UNITS, SPICE, 'nova-serialproxy'].map((name) => `${name}.service`),
   ...ACCOUNT,
   secrets: [...ACCOUNT.secrets, { name: METADATA_SECRET, kind: 'password' }],
   endpoints: ENDPOINTS,
-  ports: ENDPOINTS.map(({ port }) => ({ port, protocol: 'tcp', use: 'internal', from: 'members' })),
+  ports: (cluster) =>
+    [...ENDPOINTS.map(({ port }) => port), ...(hasSpice(cluster) ? [SPICE_PORT] : [])].map((port) => ({
+      port,
+      protocol: 'tcp',
+      use: 'internal',
+      from: 'members',
+    })),
   steps: [
     { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
     { on: 'one', resources: cells },
@@ -78,6 +88,7 @@ export default component({
     answersOnHost(ctx, 'Nova API', { endpoint: apiEndpoint, unit: API }),
     answersOnHost(ctx, 'Nova metadata', { endpoint: metadataEndpoint, unit: METADATA }),
     answersOnHost(ctx, 'Nova console proxy', { endpoint: consoleEndpoint, unit: CONSOLE }),
+    ...spiceHealth(ctx),
     workerHealth(ctx, 'Nova conductor', CONDUCTOR),
     workerHealth(ctx, 'Nova scheduler', SCHEDULER),
     ...reportsHealth(ctx),
@@ -98,6 +109,7 @@ function group(ctx: ClusterContext, options: Pick<ApiGroupOptions, 'id' | 'endpo
 }
 
 function hostResources(ctx: HostContext): readonly Resource[] {
+  const spice = hasSpice(ctx.cluster) ? [SPICE] : [];
   return [
     locks(NAME),
     configFile(ctx, {
@@ -107,7 +119,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       mode: '0640',
       group: NAME,
       secrets: ['nova/database', 'nova/keystone', 'nova/messaging', METADATA_SECRET].map((name) => ctx.secret(name)),
-      notifies: UNITS.map((name) => `unit:${name}`),
+      notifies: [...UNITS, ...spice].map((name) => `unit:${name}`),
     }),
     ...wsgi(ctx, { name: API, port: API_PORT }),
     ...wsgi(ctx, { name: METADATA, port: METADATA_PORT }),
@@ -115,6 +127,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     dropIn(ctx, SCHEDULER, workerUnit()),
     dropIn(ctx, CONSOLE, consoleUnit()),
     ...UNITS.map((name) => unit(name, { group: name })),
+    ...spice.flatMap((name) => [dropIn(ctx, name, spiceUnit(ctx)), unit(name)]),
   ];
 }
 

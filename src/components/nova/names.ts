@@ -8,10 +8,12 @@ export const METADATA = 'nova-api-metadata';
 export const CONDUCTOR = 'nova-conductor';
 export const SCHEDULER = 'nova-scheduler';
 export const CONSOLE = 'nova-novncproxy';
+export const SPICE = 'nova-spicehtml5proxy';
 
 export const API_PORT = 8774;
 export const METADATA_PORT = 8775;
 export const CONSOLE_PORT = 6080;
+export const SPICE_PORT = 6082;
 
 /** Proves to Nova that Neutron's metadata agent asks, and not an instance. */
 export const METADATA_SECRET = 'nova/metadata';

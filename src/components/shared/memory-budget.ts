@@ -30,6 +30,7 @@ const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWo
   cinder: { fixed: 640, perWorker: 192 },
   heat: { fixed: 128, perWorker: 384 },
   horizon: { fixed: 0, perWorker: 192 },
+  desktops: { fixed: 512 },
   swift: { fixed: 64, perWorker: 128 },
 };
 /** Swift's storage servers and their daemons. */

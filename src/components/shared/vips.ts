@@ -6,6 +6,14 @@ import type { Audience } from '../../model/vip.ts';
 
 type Ctx = Pick<ClusterContext, 'cluster' | 'vipOf'>;
 
+/** Of an edge: plain HTTP, which only redirects. */
+export const REDIRECT_PORT = 80;
+
+/** All that the balancers bind for it at each of its VIPs. */
+export function portsAtVip({ port, edge }: Pick<EndpointContribution, 'port' | 'edge'>): readonly number[] {
+  return edge === undefined ? [port] : [REDIRECT_PORT, port];
+}
+
 /** Empty where the members of the service hold its VIP themselves. */
 export function balancedVips(
   { cluster, vipOf }: Ctx,

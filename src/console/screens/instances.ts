@@ -1,4 +1,5 @@
 // "Instances": those of all projects, found while one types. What is done with one is said first and done when it is meant.
+import type { DesktopUse } from '../contract/desktops.ts';
 import type { Instance } from '../contract/instances.ts';
 import type { InstanceAct } from '../../model/operator-act.ts';
 import { foundInstances, groupOf, GROUPS } from '../search.ts';
@@ -7,6 +8,7 @@ import type { Texts } from '../texts/en.ts';
 import { timeOf } from '../time.ts';
 import { h } from '../view.ts';
 import type { Child, Element } from '../view.ts';
+import { desktopsSection } from './desktops.ts';
 
 /** What somebody has typed and chosen. */
 export interface Choice {
@@ -28,6 +30,7 @@ export const NO_CHOICE: Choice = { words: '', group: 'all', most: SHOWN };
 
 export interface InstancesView {
   readonly known: Catalogue | undefined;
+  readonly desktops?: DesktopUse | undefined;
   readonly choice: Choice;
   readonly mayAct: boolean;
   readonly choose: (change: Partial<Choice>) => void;
@@ -43,6 +46,7 @@ export function instancesScreen(view: InstancesView): readonly Child[] {
   const found = foundInstances(known, choice.words, choice.group);
   const { at, trouble, instances } = known.answer;
   return [
+    desktopsSection(view.desktops, texts),
     h(
       'section',
       { key: 'instances' },

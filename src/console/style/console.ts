@@ -63,7 +63,7 @@ const SERVERS = `
 `;
 
 const PROOF = `
-.tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,15rem),1fr));gap:.9rem}.tile{display:grid;gap:.1rem;align-content:start;padding:1rem 1.25rem}.tile b{font-size:1.15rem}.tile.mind b{color:var(--mind)}
+.desktops{display:grid;gap:.9rem}.tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,15rem),1fr));gap:.9rem}.tile{display:grid;gap:.1rem;align-content:start;padding:1rem 1.25rem}.tile b{font-size:1.15rem}.tile.mind b{color:var(--mind)}
 .drills{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(100%,30rem),1fr));gap:.9rem;align-items:start}
 .drill{display:grid;gap:.7rem;align-content:start}.drill header{display:flex;flex-wrap:wrap;gap:.3rem .6rem;align-items:center}.drill header>.small{flex-basis:100%}
 .probes{display:grid;gap:.75rem}.probes svg{width:100%;height:.55rem;display:block;margin:.25rem 0 .1rem}.rail{fill:var(--mute-bg)}.predicted{fill:var(--good-line)}.value{fill:var(--ink)}.value.over{fill:var(--bad)}.lostwrites{color:var(--bad);display:block}

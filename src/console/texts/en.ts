@@ -1,6 +1,7 @@
 // Every sentence of the console, in English. Other languages have the same keys (languages.ts).
 import { formatDuration, listed, plural } from '../../lib/text.ts';
 import { CAPABILITY_WORDS, EVACUATION_WORDS, WITHOUT } from '../../model/user-words.ts';
+import { EN_DESKTOPS } from './desktops.ts';
 import { EN_COMPONENTS } from './en-names.ts';
 
 export const EN = {
@@ -11,6 +12,7 @@ export const EN = {
   countServers: (count: number) => (count === 1 ? '1 server' : `${count} servers`),
   capabilities: CAPABILITY_WORDS,
   components: EN_COMPONENTS,
+  desktops: EN_DESKTOPS,
   /** Titles of drills by their names; where there is none it is called as its report does. */
   drills: {} as Readonly<Record<string, string>>,
 

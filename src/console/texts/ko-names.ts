@@ -25,12 +25,14 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   'swift-storage': 'Swift 스토리지 서버',
   heat: 'Heat (오케스트레이션)',
   horizon: 'Horizon (대시보드)',
+  desktops: '데스크톱 포털',
   'ceph-mon': 'Ceph 모니터',
   'ceph-osd': 'Ceph OSD',
   ceph: 'Ceph 풀과 사용자',
   'ceph-client': 'Ceph 클라이언트',
   etcd: 'etcd',
   certificates: '인증서',
+  acme: 'ACME 인증서',
   mariadb: 'MariaDB',
   'rabbitmq-mirrored': 'RabbitMQ',
   'ovn-mirrored': 'OVN 데이터베이스',
@@ -69,6 +71,10 @@ export const KO_DRILLS: Readonly<Record<string, string>> = {
   'compute-off': '컴퓨트 서버의 전원 차단',
   'controller-off': '특별한 역할이 없는 컨트롤러의 전원 차단',
   'database-vip-moved': '데이터베이스 주소 이동',
+  'desktop-edge-off': '포털 VIP를 가진 서버의 전원 차단',
+  'desktop-migrated': '화면이 열린 데스크톱의 라이브 마이그레이션',
+  'desktop-portal-killed': '데스크톱 포털을 차례로 강제 종료',
+  'desktop-power-cut': '데스크톱이 열린 채 모든 서버의 전원 차단',
   'disk-full': '데이터베이스 서버의 디스크 가득 참',
   'galera-minority-isolated': 'Galera 소수 쪽 고립',
   'galera-writer-deaf': '아무것도 듣지 못하는 Galera 쓰기 서버',
@@ -134,6 +140,7 @@ export const KO_CAPABILITIES = {
   metering: '사용량 지표',
   'load-balancer': '로드 밸런서 생성',
   'instance-survival': '그 서버의 인스턴스',
+  desktops: '데스크톱 화면',
 };
 
 export const KO_EVACUATION = {

@@ -1,4 +1,5 @@
 // The console in Korean.
+import { KO_DESKTOPS } from './desktops.ts';
 import type { Texts } from './en.ts';
 import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS, KO_EVACUATION } from './ko-names.ts';
 
@@ -22,6 +23,7 @@ export const KO: Texts = {
   countServers: (count) => `서버 ${count}대`,
   capabilities: KO_CAPABILITIES,
   components: KO_COMPONENTS,
+  desktops: KO_DESKTOPS,
   drills: KO_DRILLS,
   evacuation: KO_EVACUATION,
 
@@ -384,6 +386,7 @@ export const KO: Texts = {
       'instance-records': '서버의 마지막 인스턴스가 멈춘 시간',
       'instance-boot': '인스턴스를 시작할 수 없었던 시간',
       'dashboard-session': '대시보드를 쓸 수 없었던 시간',
+      'desktop-echo': '데스크톱 화면이 끊긴 시간',
       control: '측정하는 컴퓨터가 멈춘 시간',
     },
   },

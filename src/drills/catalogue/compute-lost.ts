@@ -12,7 +12,7 @@ const drill: Drill = {
   fault: 'host-power-off',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
   // That the APIs go on shows compute-off; on twins their probes take the processor from what is measured here.
-  probes: ['instance-ping', 'instance-records'],
+  probes: ['instance-ping', 'instance-records', 'desktop-echo'],
   neighbours: true,
   target: ({ instance, hosts }) =>
     instance === undefined || hosts.includes(instance.host) ? undefined : instance.host,
@@ -21,6 +21,7 @@ const drill: Drill = {
   limits: () => ({
     'instance-ping': { median: 45, worst: 60 },
     'instance-records': { median: 120, worst: 120 },
+    'desktop-echo': { median: 120, worst: 120 },
   }),
   evacuates: true,
   before: volumeLocks,

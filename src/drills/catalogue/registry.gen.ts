@@ -11,6 +11,10 @@ import computeOff from './compute-off.ts';
 import controllerFenced from './controller-fenced.ts';
 import controllerOff from './controller-off.ts';
 import databaseVipMoved from './database-vip-moved.ts';
+import desktopEdgeOff from './desktop-edge-off.ts';
+import desktopMigrated from './desktop-migrated.ts';
+import desktopPortalKilled from './desktop-portal-killed.ts';
+import desktopPowerCut from './desktop-power-cut.ts';
 import diskFull from './disk-full.ts';
 import galeraMinorityIsolated from './galera-minority-isolated.ts';
 import galeraWriterDeaf from './galera-writer-deaf.ts';
@@ -76,6 +80,10 @@ export const DRILLS = [
   controllerFenced,
   controllerOff,
   databaseVipMoved,
+  desktopEdgeOff,
+  desktopMigrated,
+  desktopPortalKilled,
+  desktopPowerCut,
   diskFull,
   galeraMinorityIsolated,
   galeraWriterDeaf,
@@ -142,6 +150,10 @@ export type DrillId =
   | 'controller-fenced'
   | 'controller-off'
   | 'database-vip-moved'
+  | 'desktop-edge-off'
+  | 'desktop-migrated'
+  | 'desktop-portal-killed'
+  | 'desktop-power-cut'
   | 'disk-full'
   | 'galera-minority-isolated'
   | 'galera-writer-deaf'

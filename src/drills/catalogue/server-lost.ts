@@ -11,7 +11,7 @@ const drill: Drill = {
   fault: 'host-power-off',
   services: ['neutron', 'nova', 'glance', 'instance-ha'],
   // That log-ins go on show other drills; on twins their probes take the processor from what is measured here.
-  probes: ['instance-ping', 'instance-records', 'mariadb-set'],
+  probes: ['instance-ping', 'instance-records', 'mariadb-set', 'desktop-echo'],
   // Of a pair the one with the mirror, with which all else is lost too.
   target: ({ instance, hosts, writer, members }) =>
     (members('drbd').length > 0 ? [writer] : hosts).find((host) => host === instance?.host),
@@ -21,6 +21,7 @@ const drill: Drill = {
   limits: () => ({
     'instance-ping': { median: 120, worst: 180 },
     'instance-records': { median: 120, worst: 180 },
+    'desktop-echo': { median: 120, worst: 180 },
   }),
   afterwards: ranTwice,
   findsHarm: true,

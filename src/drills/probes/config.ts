@@ -4,6 +4,8 @@
 import type { HttpTrust } from '../../net/http.ts';
 import type { AmqpTarget } from '../../net/amqp.ts';
 import type { MysqlTarget } from '../../net/mysql.ts';
+import type { PortalLogin } from '../../net/portal.ts';
+import type { DesktopRef } from '../../model/portal.ts';
 import type { QueueAdmin } from '../queue-account.ts';
 import type { ProbeName } from '../../model/drill.ts';
 import type { BootedInstance } from './instance-boots.ts';
@@ -28,6 +30,11 @@ export interface KeystoneLogin {
 interface HttpTiming extends Timing {
   readonly trust: HttpTrust;
   readonly connection: 'fresh' | 'keep-alive';
+}
+
+interface ProbedDesktop {
+  readonly login: PortalLogin;
+  readonly desktop: DesktopRef;
 }
 
 export type ProbeConfig =
@@ -57,6 +64,7 @@ export type ProbeConfig =
   /** The command says a line for every block that it has written. */
   | (Timing & { readonly probe: 'instance-disk'; readonly command: readonly [string, ...string[]] })
   | (Timing & { readonly probe: 'instance-records'; readonly recorders: readonly Recorder[] })
+  | (Timing & ProbedDesktop & { readonly probe: 'desktop-echo' })
   | (Timing & { readonly probe: 'control'; readonly host: string; readonly port: number });
 
 export type ProbeProcessConfig =
@@ -83,6 +91,8 @@ export type ProbeLine =
 export function describeProbe(config: ProbeConfig): string {
   if (config.probe === 'http-get') return `GET ${config.url}`;
   if (config.probe === 'dashboard-session') return `open a page of the dashboard at ${config.url}, logged in once`;
+  if (config.probe === 'desktop-echo')
+    return `press a key on a desktop at ${config.login.origin} and see its effect, logged in once`;
   if ('login' in config) {
     const does = config.probe === 'token-validate' ? 'validate a token' : 'log in with a password';
     return `${does} at ${config.login.url}`;
@@ -125,6 +135,8 @@ export interface ProbeTargets {
     readonly writes?: readonly [string, ...string[]] | undefined;
     /** It and its neighbours on the same host, for records with this tag; absent where it has none. */
     readonly recorders?: ((tag: string) => readonly Recorder[]) | undefined;
+    /** Absent where there is no portal, or its image does not count keys. */
+    readonly desktop?: ProbedDesktop | undefined;
     /** Pings another instance from it: pingForEver. */
     readonly pings: readonly [string, ...string[]];
     /** More like it. */
@@ -152,6 +164,7 @@ export const PERIOD_MS: Readonly<Record<ProbeName, number>> = {
   'instance-records': 1000,
   'instance-boot': 30_000,
   'dashboard-session': 1500,
+  'desktop-echo': 400,
   control: 20,
 };
 
@@ -200,6 +213,7 @@ export function probeConfigs(targets: ProbeTargets, run: string, queueLeader?: s
     ...instanceConfig(targets),
     ...recordsConfig(targets, run),
     ...dashboardConfig(targets),
+    ...desktopConfig(targets),
   ];
   return all;
 }
@@ -259,6 +273,11 @@ function dashboardConfig({ dashboard, login }: ProbeTargets): readonly ProbeConf
   if (dashboard === undefined) return [];
   const periodMs = PERIOD_MS['dashboard-session'];
   return [{ probe: 'dashboard-session', ...dashboard, login, connection: 'fresh', periodMs, deadlineMs: 5000 }];
+}
+
+function desktopConfig({ instance }: ProbeTargets): readonly ProbeConfig[] {
+  if (instance?.desktop === undefined) return [];
+  return [{ probe: 'desktop-echo', ...instance.desktop, periodMs: PERIOD_MS['desktop-echo'], deadlineMs: 2000 }];
 }
 
 const ASK_KEYSTONE: readonly ProbeName[] = ['http-get', 'token-validate', 'token-issue'];

@@ -6,9 +6,11 @@ import type { Clock } from '../../model/clock.ts';
 import { echoClient, startEchoServer } from '../../net/echo.ts';
 import { httpClient } from '../../net/http.ts';
 import { networkErrorKind } from '../../net/net-error.ts';
+import { logInToPortal } from '../../net/portal.ts';
 import { tcpConnects } from '../../net/tcp.ts';
 import { logInToDashboard } from '../../openstack/dashboard.ts';
 import type { ProbeConfig, ProbeLine, ProbeProcessConfig } from './config.ts';
+import { desktopEcho } from './desktop-echo.ts';
 import { diskWrites } from './disk-writes.ts';
 import { instanceBoots } from './instance-boots.ts';
 import { readPings } from './instance-pings.ts';
@@ -201,6 +203,7 @@ async function prepareAsking(
     return { ask: async () => ((await echo.ask(deadlineMs)) ? undefined : 'timeout'), close: () => echo.close() };
   }
   if (config.probe === 'instance-tcp') return prepareConnecting(config, clock);
+  if (config.probe === 'desktop-echo') return prepareEcho(config, clock);
   if (config.probe === 'instance-disk') {
     const writes = diskWrites(config.command, clock);
     return { ask: () => writes.ask(deadlineMs), close: async () => writes.close() };
@@ -234,6 +237,12 @@ async function prepareAsking(
   const issued = await issueToken({ client, deadlineMs: 10_000 }, login);
   if ('error' in issued) throw new Error(`no token from ${login.url}: ${issued.error}`);
   return { ask: () => validateToken({ client, deadlineMs }, login, issued.token), close };
+}
+
+async function prepareEcho(config: Extract<ProbeConfig, { probe: 'desktop-echo' }>, clock: Clock): Promise<Asking> {
+  const visit = await logInToPortal(config.login, clock);
+  const echo = desktopEcho(() => visit.screen(config.desktop), clock);
+  return { ask: () => echo.ask(config.deadlineMs), close: async () => echo.close() };
 }
 
 function prepareConnecting(

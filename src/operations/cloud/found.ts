@@ -1,6 +1,7 @@
 // What the services said, in the words of a spec: names instead of ids, and whether hastack made it. Pure.
 import { keyOf } from '../../model/cloud-objects.ts';
 import type { Fields, FoundObject, ObjectKind } from '../../model/cloud-objects.ts';
+import { desktopOf } from './desktop-marks.ts';
 import { foundNetworks } from './found-network.ts';
 import { NAMED, notesInDescription, notesInMetadata, notesInTags } from './mark.ts';
 import type { Mark, NotesReader } from './mark.ts';
@@ -129,7 +130,12 @@ function instances({ raw, mark }: FoundInput, names: Names): readonly FoundObjec
     if (project === undefined) return [];
     const notes = notesInMetadata(mark, item);
     const made = notes !== undefined;
-    const fields = { started: !made || hasStarted(item), enabled: !NOT_RUNNING.has(item.status) || runsInError(item) };
+    const desktop = desktopOf(item);
+    const fields = {
+      started: !made || hasStarted(item),
+      enabled: !NOT_RUNNING.has(item.status) || runsInError(item),
+      ...(desktop === null ? {} : { desktop }),
+    };
     // One that was rescued from it has its metadata, and stands in for it.
     const key = `${project}/${keyOf(item.metadata?.[NAMED] ?? item.name)}`;
     return [{ kind: 'instance' as const, key, id: item.id, made, notes, fields }];

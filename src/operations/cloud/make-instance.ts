@@ -1,10 +1,12 @@
-// Instances that a project begins with. What is in one is its users': it is never changed, and made anew only when it has
-// never run. Upstream: https://docs.openstack.org/api-ref/compute/#servers-servers
+// Instances that a project begins with. What is in one is its users': only its desktop marks are ever changed, and it is
+// made anew only when it has never run. Upstream: https://docs.openstack.org/api-ref/compute/#servers-servers
 import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import { keyOf, objectName, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { WantedObject } from '../../model/cloud-objects.ts';
+import { DESKTOP_TAG } from '../../model/portal.ts';
 import { isStatus } from '../../openstack/api-error.ts';
 import { errorText } from '../verify/error-text.ts';
+import { desktopMetadata, markDesktop } from './desktop-marks.ts';
 import { hasStarted, runsInError } from './found.ts';
 import { NAMED } from './mark.ts';
 import { propertiesIn, removeMarked, send, textIn, textsIn } from './maker.ts';
@@ -27,12 +29,19 @@ export const instanceMaker: Maker = {
       throw new Error(`it did not start: ${seen?.fault?.message ?? seen?.status ?? 'somebody removed it'}`);
     return seen.id;
   },
-  // An earlier run began it.
-  update: async (making, { object, found }) => {
-    const seen = await built(making, found.id, object);
-    if (seen !== undefined && hasStarted(seen)) return;
-    if (seen !== undefined) await remove(making, found.id);
-    await instanceMaker.create(making, object);
+  update: async (making, change) => {
+    const { object, found, fields } = change;
+    const changes = (name: string): boolean => fields.some(({ field }) => field === name);
+    // An earlier run began it.
+    if (changes('started')) {
+      const seen = await built(making, found.id, object);
+      if (seen === undefined || !hasStarted(seen)) {
+        if (seen !== undefined) await remove(making, found.id);
+        await instanceMaker.create(making, object);
+        return;
+      }
+    }
+    if (changes('desktop')) await markDesktop(making, change);
   },
   remove: async (making, { id }) => remove(making, id),
 };
@@ -51,6 +60,7 @@ export async function setPower(making: Making, id: string, power: 'on' | 'off'):
 
 function serverBody({ ids, mark }: Making, object: WantedObject): unknown {
   const { image, flavor, networks, securityGroups, volume, userData, properties } = object.once ?? {};
+  const { desktop = null } = object.fields;
   const source = ids.get('image', keyOf(textIn(image)), object);
   // Nova takes an id in place of the name, which users can change.
   const group = (name: string): string => ids.find('security group', `${outerKey(object.key)}/${keyOf(name)}`) ?? name;
@@ -66,8 +76,8 @@ function serverBody({ ids, mark }: Making, object: WantedObject): unknown {
       ? {}
       : { security_groups: textsIn(securityGroups).map((name) => ({ name: group(name) })) }),
     ...(typeof userData === 'string' ? { user_data: Buffer.from(userData).toString('base64') } : {}),
-    metadata: { ...propertiesIn(properties), [NAMED]: ownName(object.key) },
-    tags: [mark.tag],
+    metadata: { ...propertiesIn(properties), ...desktopMetadata(desktop), [NAMED]: ownName(object.key) },
+    tags: [mark.tag, ...(desktop === null ? [] : [DESKTOP_TAG])],
   };
 }
 

@@ -24,7 +24,7 @@ export function planObjects(wanted: readonly WantedObject[], found: readonly Fou
     if (match === undefined) return [{ action: 'create', object }];
     // Nothing refers to an instance, and its users may have as many of one name as they like.
     if (same.length > 1 && own.length !== 1 && object.kind !== 'instance') throw ambiguous(object, same);
-    const fields = [...differences(object, match), ...markChanges(object, match)];
+    const fields = [...differences(object, match), ...formerDesktop(object, match), ...markChanges(object, match)];
     return fields.length === 0 ? [] : [{ action: 'update', object, found: match, fields }];
   });
   return [...leftovers(found, known), ...changes.toSorted((a, b) => rank(a) - rank(b))];
@@ -78,6 +78,12 @@ function markChanges({ kind, key }: WantedObject, { notes }: FoundObject): reado
     { field: 'retired', from: notes.retired ?? null, to: null },
     { field: 'deleting', from: notes.deleting ?? null, to: null },
   ].filter(({ from, to }) => from !== to);
+}
+
+/** Only of an instance that hastack made: others may have been marked by hand. */
+function formerDesktop(object: WantedObject, { made, fields }: FoundObject): readonly FieldChange[] {
+  const from = fields['desktop'];
+  return made && from !== undefined && !('desktop' in object.fields) ? [{ field: 'desktop', from, to: null }] : [];
 }
 
 function differences(object: WantedObject, { fields }: FoundObject): readonly FieldChange[] {

@@ -5,7 +5,9 @@ import { openSession } from '../../openstack/session.ts';
 import type { Login, Session } from '../../openstack/session.ts';
 import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import type { Clock } from '../../model/clock.ts';
-import type { HttpClient } from '../../net/http.ts';
+import type { DesktopRef } from '../../model/portal.ts';
+import type { HttpClient, HttpTrust } from '../../net/http.ts';
+import type { PortalAccess, PortalLogin } from '../../net/portal.ts';
 import type { GuestAccess } from '../../remote/guest-ssh.ts';
 import { verifyName } from './names.ts';
 
@@ -45,6 +47,8 @@ export interface VerifyTools {
   readonly guests: GuestAccess;
   readonly vnc: (url: string, signal: AbortSignal) => Promise<string>;
   readonly dashboard: (login: Omit<DashboardLogin, 'client'>) => Promise<string>;
+  /** Absent where there is no desktop portal. */
+  readonly portal?: { readonly edge: PortalAccess; readonly consoleTrust: HttpTrust };
 }
 
 export interface Instance {
@@ -73,6 +77,8 @@ export interface Made {
   floatingAddress?: string;
   /** Floating addresses of more instances on the host of the first one. */
   neighbours?: readonly string[];
+  /** The first instance, if its screen counts keys. */
+  desktop?: { readonly login: PortalLogin; readonly desktop: DesktopRef };
   volume?: { readonly id: string; readonly disk: string; readonly checksum: string };
 }
 

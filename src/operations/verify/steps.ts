@@ -3,6 +3,7 @@ import type { VerifyStep } from './step.ts';
 import { accountStep, logInStep, quotaStep } from './steps/account.ts';
 import { consoleStep } from './steps/console.ts';
 import { dashboardStep } from './steps/dashboard.ts';
+import { desktopStep } from './steps/desktop.ts';
 import { imageStep } from './steps/image.ts';
 import { flavorStep, instancesStep, keyStep } from './steps/instances.ts';
 import { migrationStep } from './steps/migration.ts';
@@ -30,6 +31,7 @@ export const VERIFY_STEPS: readonly VerifyStep[] = [
   betweenStep,
   outwardStep,
   consoleStep,
+  desktopStep,
   volumeStep,
   attachStep,
   migrationStep,

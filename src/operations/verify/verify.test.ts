@@ -25,6 +25,9 @@ async function cloudWith(options: FakeCloudOptions = {}): Promise<FakeCloud> {
   return cloud;
 }
 
+/** The fake cloud has no portal: test/real/desktop-edge.test.ts takes that step. */
+const NO_PORTAL = { name: 'desktop', reason: 'desktops is not deployed' };
+
 const failedSteps = (report: Awaited<ReturnType<typeof verifyFake>>) => report.steps.filter(({ ok }) => !ok);
 
 describe('verify on a cloud with everything', () => {
@@ -32,8 +35,9 @@ describe('verify on a cloud with everything', () => {
     const cloud = await cloudWith();
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toEqual([]);
-    expect(report.skipped).toEqual([]);
-    expect(report.steps.map(({ name }) => name)).toEqual([...VERIFY_STEPS.map(({ name }) => name), 'clean-up']);
+    expect(report.skipped).toEqual([NO_PORTAL]);
+    const names = VERIFY_STEPS.map(({ name }) => name).filter((name) => name !== NO_PORTAL.name);
+    expect(report.steps.map(({ name }) => name)).toEqual([...names, 'clean-up']);
     expect(report.ok).toBe(true);
     expect(cloud.left()).toEqual([]);
     expect(verifyReport.parse(report)).toEqual(report);
@@ -140,7 +144,7 @@ describe('what is not there', () => {
     const cloud = await cloudWith({ computeHosts: ['cmp1'] });
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toEqual([]);
-    expect(report.skipped).toEqual([{ name: 'live-migration', reason: 'cmp1 alone runs instances' }]);
+    expect(report.skipped).toEqual([NO_PORTAL, { name: 'live-migration', reason: 'cmp1 alone runs instances' }]);
     expect(report.steps.find(({ name }) => name === 'between-instances')?.detail).toContain('both on cmp1');
   });
 });

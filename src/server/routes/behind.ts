@@ -1,10 +1,12 @@
 // What answers the routes.
+import type { DesktopUse } from '../../console/contract/desktops.ts';
 import type { WatchLog } from '../../store/watch-log.ts';
 import type { Access } from '../access.ts';
 import type { Cloud } from '../cloud.ts';
 import type { Drains } from '../drain.ts';
 import type { Doctor } from '../doctor.ts';
 import type { HostsDesk } from '../hosts.ts';
+import type { KeptAnswer } from '../kept-answer.ts';
 import type { Live } from '../live.ts';
 import type { Maintenance } from '../maintenance.ts';
 import type { Records } from '../records.ts';
@@ -20,6 +22,7 @@ export interface Behind {
   readonly cloud: Cloud | undefined;
   readonly drains: Drains | undefined;
   readonly hosts: HostsDesk;
+  readonly desktops: KeptAnswer<DesktopUse>;
   readonly maintenance: Maintenance;
   readonly replacing: Replacing;
   readonly tasks: Tasks;

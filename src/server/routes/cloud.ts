@@ -1,4 +1,5 @@
 // Servers and instances as they are now, and what draining a server would do. Changes nothing.
+import { DesktopUse } from '../../console/contract/desktops.ts';
 import { DrainPlan, HostName, HostPast, Hosts } from '../../console/contract/hosts.ts';
 import { Instances } from '../../console/contract/instances.ts';
 import { HastackError } from '../../model/error.ts';
@@ -6,7 +7,9 @@ import { NOTHING, route } from '../route.ts';
 import type { Route } from '../route.ts';
 import type { Behind } from './behind.ts';
 
-export function cloudRoutes({ cloud, drains, hosts }: Pick<Behind, 'cloud' | 'drains' | 'hosts'>): readonly Route[] {
+type Asked = Pick<Behind, 'cloud' | 'desktops' | 'drains' | 'hosts'>;
+
+export function cloudRoutes({ cloud, desktops, drains, hosts }: Asked): readonly Route[] {
   return [
     route({
       method: 'GET',
@@ -43,6 +46,15 @@ export function cloudRoutes({ cloud, drains, hosts }: Pick<Behind, 'cloud' | 'dr
       input: NOTHING,
       answer: Instances,
       handle: async () => given(cloud).instances(),
+    }),
+    route({
+      method: 'GET',
+      path: '/api/v1/desktops',
+      role: 'look',
+      summary: 'Open screens of the desktop portal and the busiest instances, from Prometheus',
+      input: NOTHING,
+      answer: DesktopUse,
+      handle: async () => desktops.now(),
     }),
   ];
 }

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '../../model/cluster.ts';
 import { mergedObjects, objectName } from '../../model/cloud-objects.ts';
 import type { WantedObject } from '../../model/cloud-objects.ts';
+import { DESKTOPS } from '../../model/desktop-edge.ts';
 import { formatPosition } from '../../model/error.ts';
 import type { Position } from '../../model/error.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -52,7 +53,7 @@ export function parseCloudFile(text: string, path: string): ParsedCloudFile {
 /** `cluster`: undefined for a cloud that hastack did not deploy. Without `today`, no course has ended. */
 export function checkCloud(
   files: readonly CloudFile[],
-  cluster: Pick<Cluster, 'networks' | 'ldap'> | undefined,
+  cluster: (Pick<Cluster, 'networks' | 'ldap'> & Partial<Pick<Cluster, 'services'>>) | undefined,
   today = ALWAYS,
 ): readonly Finding[] {
   const { networks, ldap } = cluster ?? {};
@@ -74,10 +75,28 @@ export function checkCloud(
       finding({ at: file.locate(path), message, remediation, severity, ...(impact === undefined ? {} : { impact }) }),
     ),
     ...directoryMistakes(objects, ldap?.domain).map((each) => finding({ ...each, severity: 'critical' })),
+    ...desktopsWithoutPortal(objects, cluster?.services),
     ...exhaustedPools(mergedObjects(current)).map(finding),
   ];
   const several = [...grouped(objects, ({ kind, key }) => `${kind} ${key}`).values()];
   return [...own, ...several.flatMap(([first, ...others]) => (first === undefined ? [] : others.flatMap((other) => contradiction(first, other))))]; // prettier-ignore
+}
+
+function desktopsWithoutPortal(
+  objects: readonly WantedObject[],
+  services: Cluster['services'] | undefined,
+): readonly Finding[] {
+  const first = objects.find(({ fields }) => (fields['desktop'] ?? null) !== null);
+  if (first === undefined || services === undefined || DESKTOPS in services) return [];
+  return [
+    finding({
+      at: first.at,
+      message: 'This instance is a desktop, but the cluster has no desktop portal.',
+      impact: 'Nobody can open it there, and stopAfter has no effect.',
+      remediation: 'Add a VIP for the portal, and write services: { desktops: { vip: desk } }.',
+      severity: 'warning',
+    }),
+  ];
 }
 
 /** One thing may be spoken of in several places, as long as they say the same. */

@@ -7,13 +7,20 @@ import type { SpecPath } from '../positions.ts';
 import type { Hit } from '../rules/rule.ts';
 import { rosterFix } from '../schema/students.ts';
 import { OPENSTACK_SERVICES } from '../services.ts';
+import { IDLE_USER } from '../services/desktops.ts';
 import { PROBE_USER } from '../services/keystone.ts';
 import { SWIFT_USER } from '../services/swift.ts';
 import { isDate } from './courses.ts';
 import { DEFAULT_DOMAIN } from './objects.ts';
 import type { CloudFile } from './objects.ts';
 
-export const SYSTEM_USERS = new Set(['admin', PROBE_USER, SWIFT_USER, ...OPENSTACK_SERVICES.map(({ name }) => name)]);
+export const SYSTEM_USERS = new Set([
+  'admin',
+  PROBE_USER,
+  SWIFT_USER,
+  IDLE_USER,
+  ...OPENSTACK_SERVICES.map(({ name }) => name),
+]);
 
 interface Listed {
   readonly file: CloudFile;

@@ -10,7 +10,25 @@ import type { ProjectSpec } from './courses.ts';
 /** `project.quota` includes the defaults of its file. */
 export function instanceMistakes(path: SpecPath, project: ProjectSpec, all: readonly CloudSpec[]): readonly Hit[] {
   if (project.instances === undefined) return [];
-  return [...misspeltReferences(path, project, all), ...exceededQuotas(path, project, all)];
+  return [
+    ...misspeltReferences(path, project, all),
+    ...exceededQuotas(path, project, all),
+    ...hastyStops(path, project),
+  ];
+}
+
+/** Seconds. Idle desktops are looked for about once a minute. */
+const SHORTEST_STOP_AFTER = 60;
+
+function hastyStops(path: SpecPath, { instances }: ProjectSpec): readonly Hit[] {
+  return entriesOf(instances)
+    .filter(([, { desktop }]) => typeof desktop === 'object' && (desktop.stopAfter ?? Infinity) < SHORTEST_STOP_AFTER)
+    .map(([name]) => ({
+      path: [...path, 'instances', name, 'desktop', 'stopAfter'],
+      message: 'stopAfter is less than a minute.',
+      impact: 'A desktop would be shut down while it boots, or while its page reconnects.',
+      remediation: 'Write 1min or more, such as 30min.',
+    }));
 }
 
 function misspeltReferences(path: SpecPath, project: ProjectSpec, all: readonly CloudSpec[]): readonly Hit[] {

@@ -192,10 +192,26 @@ function projectObjects(spec: CloudSpec, project: Project, { domains, edges }: A
 function instanceObjects({ path, key, content }: Project, { keys }: Around): readonly Unplaced[] {
   const allowed = Object.keys(content.users ?? {}).flatMap((user) => keys.get(user) ?? []);
   const userData = allowed.length === 0 ? null : `#cloud-config\nssh_authorized_keys: ${JSON.stringify(allowed)}\n`;
-  return Object.entries(content.instances ?? {}).map(([name, instance]) => ({
-    ...wish('instance')(`${key}/${keyOf(name)}`, [...path, 'instances', name], { started: true }),
+  return Object.entries(content.instances ?? {}).map(([name, { desktop, ...instance }]) => ({
+    ...wish('instance')(`${key}/${keyOf(name)}`, [...path, 'instances', name], {
+      started: true,
+      ...desktopField(desktop, path),
+    }),
     once: { userData, ...withoutUndefined(instance) },
   }));
+}
+
+/** As texts, which Nova's metadata are. `path`: of its project or course. */
+function desktopField(desktop: NonNullable<ProjectSpec['instances']>[string]['desktop'], path: SpecPath): Fields {
+  if (desktop === undefined) return {};
+  if (desktop === false) return { desktop: null };
+  const stopAfter = desktop === true ? undefined : desktop.stopAfter;
+  return {
+    desktop: {
+      ...(path[0] === 'courses' ? { course: String(path[1]) } : {}),
+      ...(stopAfter === undefined ? {} : { stopAfter: String(Math.round(stopAfter)) }),
+    },
+  };
 }
 
 type Provider = NonNullable<CloudSpec['networks']>[string];

@@ -62,9 +62,21 @@ function serviceHits({ spec }: RuleInput): readonly Hit[] {
   ).map((name) => ({
     path: ['services', name],
     on: 'key',
-    message: `This version does not deploy ${SERVICES[name].title} yet.`,
-    remediation: `Keep the lines for later, or write ${name}: false.`,
+    ...plannedWords(name),
   }));
+}
+
+function plannedWords(name: ServiceName): Pick<Hit, 'message' | 'remediation'> {
+  const { title, replacedBy } = SERVICES[name];
+  if (replacedBy !== undefined)
+    return {
+      message: `${name} deploys nothing: ${replacedBy} replaces it.`,
+      remediation: `Rename it to ${replacedBy}.`,
+    };
+  return {
+    message: `This version does not deploy ${title} yet.`,
+    remediation: `Keep the lines for later, or write ${name}: false.`,
+  };
 }
 
 function asBoolean(asked: unknown): boolean | undefined {

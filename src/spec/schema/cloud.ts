@@ -86,6 +86,19 @@ const image = z
   })
   .meta({ title: 'an image', examples: ['{ known: debian-13 }'] }); // prettier-ignore
 
+const desktop = z
+  .union([
+    z.boolean(),
+    z.strictObject({
+      stopAfter: value.duration
+        .optional()
+        .describe('Shut it down after this long without an open screen; at least 1min. SSH sessions do not count.'),
+    }),
+  ])
+  .optional()
+  .describe('Show it in the desktop portal. Also applies to an existing instance.')
+  .meta({ title: 'true, false, or its options', examples: ['{ stopAfter: 30min }'] });
+
 const instance = z
   .strictObject({
     image: objectName.describe('Image to boot from.').meta({ title: 'a name', examples: ['debian-13'] }),
@@ -95,8 +108,9 @@ const instance = z
     volume: z.int().min(1).optional().describe('Size in GB of a boot volume, which is deleted with the instance.').meta({ title: 'a whole number of GB', examples: [20] }),
     userData: z.string().max(49_000).optional().describe('User data for cloud-init. The default authorises the SSH keys of all users of the project.').meta({ title: 'a text', examples: ['"#cloud-config …"'] }),
     properties: properties.describe('Its metadata.').meta({ title: 'texts by name', examples: ['{ HA_Priority: 10 }'] }),
+    desktop,
   })
-  .describe('Started when the project has none of this name. An existing instance is never changed.')
+  .describe('Started when the project has none of this name. Of an existing instance, only `desktop` is changed.')
   .meta({ title: 'an instance', examples: ['{ image: debian-13, flavor: m1.small, networks: [lan] }'] }); // prettier-ignore
 
 const roles = z.record(objectName, z.union([objectName, z.array(objectName).min(1)]));

@@ -1,5 +1,6 @@
 // Everything of a spec that is neither topology nor services: promises, overrides, access, packages, TLS, lab.
 import { z } from 'zod';
+import { acme } from './acme.ts';
 import { CAPABILITIES } from '../../model/capability.ts';
 import * as value from './values.ts';
 
@@ -131,8 +132,9 @@ export const tls = z
       .optional()
       .describe('Your own certificate for the public VIP.')
       .meta({ title: 'a certificate and its key', examples: ['{ certificate: tls/public.crt, key: tls/public.key }'] }),
+    acme: acme.optional(),
   })
-  .describe('The internal CA covers everything unless you bring a certificate for the public name.');
+  .describe('The internal CA covers everything unless the public name has your own certificate or one by ACME.');
 
 export const lab = z
   .strictObject({

@@ -15,8 +15,10 @@ const UNSUPPORTED: readonly (readonly [path: RegExp, advice: string])[] = [
   ],
   [
     /(?:^|\.)(?:acme|lets[-_]?encrypt|certbot)$/i,
-    "ACME (Let's Encrypt) is not supported. Get the certificate yourself and write tls: { public: { certificate: FILE, key: FILE } }.",
+    "ACME (Let's Encrypt) is configured as tls: { acme: { acceptTerms: true } }; see docs/guide/acme.md.",
   ],
+  [/^tls\.acme\.(?:dns|challenge|provider|wildcard)/i, 'Only HTTP-01 is supported, not DNS-01. Remove the key.'],
+  [/^tls\.acme\.(?:eab|external|kid|hmac)/i, 'External account binding is not supported. Remove the key.'],
   [/(?:^|\.)(?:v?gpus?|pci|pci[-_]?passthrough)$/i, 'GPU and PCI passthrough are not supported. Remove the key.'],
   [
     /^services\.nova\.(?:store|server|nfs)$/,

@@ -6,6 +6,7 @@ import ceph from './ceph.ts';
 import certificates from './certificates.ts';
 import chrony from './chrony.ts';
 import cinder from './cinder.ts';
+import desktops from './desktops.ts';
 import drbd from './drbd.ts';
 import etcd from './etcd.ts';
 import exporters from './exporters.ts';
@@ -41,6 +42,7 @@ export const SERVICES = {
   certificates,
   chrony,
   cinder,
+  desktops,
   drbd,
   etcd,
   exporters,
@@ -77,6 +79,7 @@ export type ServiceName =
   | 'certificates'
   | 'chrony'
   | 'cinder'
+  | 'desktops'
   | 'drbd'
   | 'etcd'
   | 'exporters'

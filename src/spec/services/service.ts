@@ -8,6 +8,8 @@ export interface Service {
   readonly title: string;
   /** This version knows it and cannot deploy it yet. */
   readonly planned?: true;
+  /** Of a planned service: the one that was built in its place. */
+  readonly replacedBy?: string;
   /** Set for a deployable OpenStack service. */
   readonly openstack?: OpenStackService;
   /** Its configuration files that `config` may override options of, by base name. */

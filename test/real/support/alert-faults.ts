@@ -241,5 +241,8 @@ for _ in range(1500):
     ask("POST", "exchanges/%2F/amq.default/publish", {"properties": {}, "routing_key": "fault", "payload": "x", "payload_encoding": "string"})
 END`;
 
-/** These need more than a script: a mail server that is away (monitoring.test.ts), a full cloud (monitoring-room.test.ts). */
-export const OWN_TESTS = ['AlertsUndelivered', 'NoRoom'];
+/**
+ * These need more than a script: a mail server that is away (monitoring.test.ts), a full cloud (monitoring-room.test.ts),
+ * an ACME server that is down (acme.test.ts), a user of the portal (desktop-edge.test.ts).
+ */
+export const OWN_TESTS = ['AlertsUndelivered', 'NoRoom', 'CertificateNotRenewed', 'ScreensFail'];

@@ -1,5 +1,8 @@
 // A campus directory for tests: the two servers of slapd.sh on a twin, their entries, and ways to silence them.
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { sh } from '../../../src/remote/shell.ts';
 import { withInput } from '../../../src/resources/script.ts';
 
@@ -21,6 +24,21 @@ export function userDn(name: string): string {
   return `uid=${name},ou=people,${SUFFIX}`;
 }
 
+/** For a spec that names the directory before its servers run: one certificate for those of all twins, and the bind password. */
+export function writeDirectoryFiles(directory: string): void {
+  const make = (name: string, more: string): void => {
+    const words = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=${name} ${more}`;
+    execFileSync('openssl', `${words} -keyout ldap-${name}.key -out ldap-${name}.pem`.split(/ +/), {
+      cwd: directory,
+      stdio: 'pipe',
+    });
+  };
+  make('ca', '');
+  const extensions = '-addext basicConstraints=CA:FALSE -addext subjectAltName=IP:127.7.0.1,IP:127.7.0.2';
+  make('server', `-CA ldap-ca.pem -CAkey ldap-ca.key ${extensions}`);
+  writeFileSync(join(directory, 'ldap.password'), `${BIND_PASSWORD}\n`, { mode: 0o600 });
+}
+
 export class Slapd {
   private readonly on: On;
 
@@ -37,6 +55,15 @@ export class Slapd {
       `${sh`export BIND_PASSWORD=${BIND_PASSWORD}`}\n${withInput('cat >/srv/ldap/start', script)}\nsh /srv/ldap/start </dev/null`,
       600,
     );
+  }
+
+  /** Starts them with the certificate of `writeDirectoryFiles`. */
+  async startWith(directory: string): Promise<void> {
+    for (const name of ['server.pem', 'server.key']) {
+      const text = await readFile(join(directory, `ldap-${name}`), 'utf8');
+      await this.on(`mkdir -p /srv/ldap\n${withInput(`cat >/srv/ldap/${name}`, text)}`);
+    }
+    await this.start();
   }
 
   async ca(name: 'ca' | 'other-ca'): Promise<string> {

@@ -7,6 +7,7 @@ import type { Lab } from '../../../src/lab/context.ts';
 import { guestImage } from '../../../src/lab/guest-image.ts';
 import { run, say } from './lab-tools.ts';
 import { TWINS } from './running-twins.ts';
+import { writeDirectoryFiles } from './slapd.ts';
 import { labOf } from './stock-client.ts';
 
 export const ROOT = resolve(import.meta.dirname, '../../..');
@@ -102,6 +103,7 @@ async function writeSpec(text: string): Promise<string> {
   const directory = await mkdtemp(join(process.env['HASTACK_TEST_LABS'] ?? '/var/tmp', 'cloud-'));
   // The guest image is built by the lab: until it is up, guest.raw is blank too.
   for (const image of ['blank.raw', 'guest.raw']) await writeFile(join(directory, image), Buffer.alloc(2 ** 20));
+  writeDirectoryFiles(directory);
   await writeFile(join(directory, 'cluster.yaml'), text);
   return join(directory, 'cluster.yaml');
 }

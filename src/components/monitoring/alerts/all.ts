@@ -5,6 +5,7 @@ import { balancers } from './balancers.ts';
 import { care } from './care.ts';
 import { ceph } from './ceph.ts';
 import { database } from './database.ts';
+import { desktops } from './desktops.ts';
 import { hosts } from './hosts.ts';
 import { itself } from './itself.ts';
 import { messaging } from './messaging.ts';
@@ -12,7 +13,7 @@ import { mirror } from './mirror.ts';
 import { pacemaker } from './pacemaker.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
-  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, care, itself].flatMap((alerts) =>
+  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, desktops, care, itself].flatMap((alerts) =>
     alerts(ctx),
   );
 }

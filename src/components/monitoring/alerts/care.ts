@@ -1,4 +1,5 @@
 // What a team forgets: certificates, backups, drills, room for the next failure.
+import { acmeVips } from '../../../model/acme.ts';
 import type { Done } from '../../../model/done.ts';
 import type { Alert, Alerts } from './alert.ts';
 
@@ -6,7 +7,42 @@ const DAY = 86_400;
 /** An apply renews what has less than 90 left: by now nobody has applied for two months. */
 const CERTIFICATE_DAYS = 21;
 
-export const care: Alerts = ({ cluster }) => ('instance-ha' in cluster.services ? [...FORGOTTEN, NO_ROOM] : FORGOTTEN);
+export const care: Alerts = ({ cluster }) => {
+  const byAcme = acmeVips(cluster).map(({ name }) => name);
+  return [
+    certificateEnds(byAcme),
+    ...(byAcme.length > 0 ? [NOT_RENEWED] : []),
+    ...FORGOTTEN,
+    ...('instance-ha' in cluster.services ? [NO_ROOM] : []),
+  ];
+};
+
+/** Not those by ACME, whose renewal may be due later than this would fire. */
+function certificateEnds(byAcme: readonly string[]): Alert {
+  const others = byAcme.length === 0 ? '' : `{file!~"haproxy-(${byAcme.join('|')})[.]pem"}`;
+  return {
+    name: 'CertificateEnds',
+    severity: 'critical',
+    expr: `(hastack_certificate_end_seconds${others} - time()) / ${DAY} < ${CERTIFICATE_DAYS}`,
+    lasts: '15s',
+    summary: 'the certificate {{ $labels.file }} on {{ $labels.host }} expires in {{ $value | humanize }} days',
+    users: 'No impact yet. Once it expires, TLS connections fail.',
+    remedy:
+      'hastack rotate renews it without downtime. If it is your own certificate, replace the file and run hastack apply.',
+    firedBy: 'lab shell ctl3 -- put a certificate for two days into /etc/hastack/tls',
+  };
+}
+
+const NOT_RENEWED: Alert = {
+  name: 'CertificateNotRenewed',
+  severity: 'critical',
+  expr: 'time() > hastack_acme_overdue_seconds',
+  lasts: '3m',
+  summary: 'the ACME certificate of {{ $labels.name }} on {{ $labels.host }} is missing, or its renewal is overdue',
+  users: 'No impact while the old one is valid. Without one, browsers warn of an unknown CA.',
+  remedy: 'hastack status shows why the order failed.',
+  firedBy: 'an ACME server that is down',
+};
 
 const NO_ROOM: Alert = {
   name: 'NoRoom',
@@ -20,17 +56,6 @@ const NO_ROOM: Alert = {
 };
 
 const FORGOTTEN: readonly Alert[] = [
-  {
-    name: 'CertificateEnds',
-    severity: 'critical',
-    expr: `(hastack_certificate_end_seconds - time()) / ${DAY} < ${CERTIFICATE_DAYS}`,
-    lasts: '15s',
-    summary: 'the certificate {{ $labels.file }} on {{ $labels.host }} expires in {{ $value | humanize }} days',
-    users: 'No impact yet. Once it expires, TLS connections fail.',
-    remedy:
-      'hastack rotate renews it without downtime. If it is your own certificate, replace the file and run hastack apply.',
-    firedBy: 'lab shell ctl3 -- put a certificate for two days into /etc/hastack/tls',
-  },
   tooOld('backup', {
     name: 'BackupOld',
     hours: 26,

@@ -1,0 +1,106 @@
+import { describe, expect, it } from 'vitest';
+import { DESKTOP_ACTIONS, PORTAL_ROUTES, desktopPath } from '../model/portal.ts';
+import type { DesktopList, DesktopRef } from '../model/portal.ts';
+import { desktopIn } from './testing/fake-cloud.ts';
+import { refOf, twoPortals } from './testing/portals.ts';
+import type { Portals } from './testing/portals.ts';
+
+async function listOf({ a }: Portals, user: string): Promise<DesktopList> {
+  return (await a.get(PORTAL_ROUTES.desktops, await a.logIn(user))).json() as Promise<DesktopList>;
+}
+
+async function expectNoWayTo({ a, cloud }: Portals, ref: DesktopRef, cookie: string, status: number): Promise<void> {
+  expect((await a.get(desktopPath(ref), cookie)).status).toBe(status);
+  for (const part of [...DESKTOP_ACTIONS, 'viewer'] as const)
+    expect((await a.post(desktopPath(ref, part), cookie)).status).toBe(status);
+  await expect(a.screen(ref, cookie)).rejects.toThrow(String(status));
+  expect([cloud.actions.length, cloud.consoles.size]).toEqual([0, 0]);
+}
+
+describe('desktops', () => {
+  it('are listed for their student, and for the teacher as a class', async () => {
+    await using p = await twoPortals();
+    p.cloud.servers.push({ ...desktopIn('algo-anna'), tags: [] }, desktopIn('algo-07'));
+    p.cloud.members['algo-07'] = ['algo-07'];
+    p.cloud.members['teacher']?.push('algo-07');
+    const labels = async (user: string) =>
+      (await listOf(p, user)).desktops.map(({ projectName, student = 'own' }) => `${projectName} ${student}`);
+    expect(await labels('Anna')).toEqual(['algo-anna own']);
+    expect(await labels('algo-07')).toEqual(['algo-07 own']);
+    expect(await labels('teacher')).toEqual(['algo-07 07', 'algo-anna anna', 'algo-ben ben']);
+  });
+
+  it("give no route to another's desktop, also after the teacher has used this portal", async () => {
+    await using p = await twoPortals();
+    await listOf(p, 'teacher');
+    const his = refOf(p.cloud.servers[1]);
+    const cookie = await p.a.logIn('anna');
+    await expectNoWayTo(p, his, cookie, 404);
+    await expectNoWayTo(p, { ...his, project: 'algo-anna' }, cookie, 404);
+    await expectNoWayTo(p, his, '', 401);
+  });
+
+  it("give an administrator's token nothing outside its projects, and nobody an instance that is no desktop", async () => {
+    await using p = await twoPortals();
+    await expectNoWayTo(p, { ...refOf(p.cloud.servers[0]), project: 'admin' }, await p.a.logIn('root'), 404);
+    p.cloud.servers[0].tags = [];
+    await expectNoWayTo(p, refOf(p.cloud.servers[0]), await p.a.logIn('anna'), 404);
+  });
+
+  it('are started, stopped, restarted and reset in the name of the user', async () => {
+    await using p = await twoPortals();
+    const cookie = await p.a.logIn('teacher');
+    p.cloud.servers[1].image = { id: 'windows' };
+    for (const action of ['start', 'stop', 'stop', 'start', 'restart', 'reset'] as const)
+      expect((await p.a.post(desktopPath(refOf(p.cloud.servers[0]), action), cookie)).status).toBe(202);
+    await p.a.post(desktopPath(refOf(p.cloud.servers[1]), 'reset'), cookie);
+    expect(p.cloud.actions.map(({ body }) => body)).toEqual([
+      { 'os-stop': null },
+      { 'os-start': null },
+      { reboot: { type: 'SOFT' } },
+      { rebuild: { imageRef: 'xfce' } },
+      { rebuild: { imageRef: 'windows' } },
+    ]);
+    expect(p.cloud.actions.every(({ user }) => user === 'teacher')).toBe(true);
+  });
+
+  it('are not reset if their root volume has snapshots, or cannot be told from another', async () => {
+    await using p = await twoPortals();
+    const [cookie, path] = [await p.a.logIn('anna'), desktopPath(refOf(p.cloud.servers[0]), 'reset')];
+    p.cloud.snapshots = [{ volume_id: 'root' }];
+    expect(await (await p.a.post(path, cookie)).json()).toEqual({ error: 'has-snapshots' });
+    p.cloud.snapshots = [{ volume_id: 'data' }];
+    p.cloud.attachments.push({ volumeId: 'iso', device: '/dev/sda' });
+    expect(await (await p.a.post(path, cookie)).json()).toEqual({ error: 'no-image' });
+    expect(p.cloud.actions).toEqual([]);
+    p.cloud.attachments.pop();
+    expect((await p.a.post(path, cookie)).status).toBe(202);
+  });
+
+  it('are not reset by a link or by a page of another site', async () => {
+    await using p = await twoPortals();
+    const [cookie, path] = [await p.a.logIn('anna'), desktopPath(refOf(p.cloud.servers[0]), 'reset')];
+    expect((await p.a.get(path, cookie)).status).toBe(404);
+    const headers = { cookie, origin: 'https://www.example.org' };
+    expect((await fetch(`${p.a.url}${path}`, { method: 'POST', headers })).status).toBe(403);
+    expect(p.cloud.actions).toEqual([]);
+  });
+});
+
+describe('the listeners', () => {
+  it("serve only the page and noVNC's modules to users, and are healthy without the cloud", async () => {
+    await using p = await twoPortals();
+    p.cloud.isDown = true;
+    for (const path of ['/', '/portal.js', '/novnc/core/rfb.js', '/health'])
+      expect((await p.a.get(path)).status).toBe(200);
+    for (const path of ['/metrics', '/peer', '/novnc/vnc.html', '/novnc/core/..%2fvnc.html'])
+      expect((await p.a.get(path)).status).toBe(404);
+    expect((await p.a.get('/')).headers.get('content-security-policy')).toContain("script-src 'self';");
+  });
+
+  it('answer no peer that lacks the secret', async () => {
+    await using p = await twoPortals();
+    const body = JSON.stringify({ question: { kind: 'screens' } });
+    expect((await fetch(`${p.a.internal}/peer`, { method: 'POST', body })).status).toBe(403);
+  });
+});

@@ -1,0 +1,66 @@
+// A user's desktops as the page shows them: those of every project in which she has a role.
+// The portal knows no teachers. Whoever is a member of other students' projects gets the class view.
+import { limiter } from '../lib/limit.ts';
+import { DESKTOP_METADATA } from '../model/portal.ts';
+import type { Desktop, DesktopList } from '../model/portal.ts';
+import { projectsOf } from './keystone.ts';
+import { listDesktops, stateOf, stopAfterOf } from './nova.ts';
+import type { Server } from './nova.ts';
+import { viewersOf } from './peers.ts';
+import type { Login, Portal } from './portal.ts';
+import { projectSession } from './project-session.ts';
+import { refusalFor } from './refusal.ts';
+
+const PROJECTS_AT_ONCE = 4;
+
+export async function desktopsOf(portal: Portal, login: Login): Promise<DesktopList> {
+  const limit = limiter(PROJECTS_AT_ONCE);
+  const read = async (project: string): Promise<readonly Desktop[]> => {
+    const session = await projectSession(portal, login, project);
+    const place = { projectName: session.projectName, userName: login.user.name };
+    return (await listDesktops(session)).map((server) => describe(portal, server, place));
+  };
+  const projects = await projectsOf(portal, login);
+  const results = await Promise.allSettled(projects.map(async (project) => limit(async () => read(project))));
+  const failures = results
+    .flatMap((result) => (result.status === 'rejected' ? [refusalFor(result.reason)] : []))
+    // Her role there does not allow reading instances, or has just been revoked.
+    .filter(({ code }) => code !== 'forbidden' && code !== 'not-found');
+  const [first] = failures;
+  if (first !== undefined && failures.length === projects.length) throw first;
+  const desktops = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+  const label = ({ projectName, name }: Desktop): string => `${projectName} ${name}`;
+  return {
+    desktops: desktops.toSorted((a, b) => label(a).localeCompare(label(b), 'en', { numeric: true })),
+    unread: failures.length,
+  };
+}
+
+export function describe(
+  portal: Portal,
+  server: Server,
+  { projectName, userName }: { readonly projectName: string; readonly userName: string },
+): Desktop {
+  const course = server.metadata[DESKTOP_METADATA.course];
+  const student = course === undefined ? undefined : otherStudent(course, projectName, userName);
+  const stopAfterSeconds = stopAfterOf(server);
+  return {
+    project: server.tenant_id,
+    id: server.id,
+    name: server.name,
+    projectName,
+    ...(course !== undefined && { course }),
+    ...(student !== undefined && { student }),
+    state: stateOf(server),
+    processors: server.flavor.vcpus,
+    memoryMiB: server.flavor.ram,
+    ...(stopAfterSeconds !== undefined && { stopAfterSeconds }),
+    viewers: viewersOf(portal, server.id),
+  };
+}
+
+/** A course names a student's project `COURSE-USER`, or `COURSE-01` like its numbered user. */
+function otherStudent(course: string, projectName: string, userName: string): string | undefined {
+  const short = projectName.startsWith(`${course}-`) ? projectName.slice(course.length + 1) : projectName;
+  return [projectName, short].some((name) => name.toLowerCase() === userName.toLowerCase()) ? undefined : short;
+}

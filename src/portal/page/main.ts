@@ -1,0 +1,108 @@
+// The portal's page: draws the state, follows the address (`#/PROJECT/ID` is a screen), and keeps the list fresh.
+import { remembered } from '../../console/browser.ts';
+import { h, show } from '../../console/view.ts';
+import type { Child } from '../../console/view.ts';
+import { readList, readSession } from './actions.ts';
+import { pause } from './browser.ts';
+import { keepConnected } from './connection.ts';
+import { leavesScreen, releaseShift } from './keys.ts';
+import { listView } from './list-view.ts';
+import { bar, loginView } from './login-view.ts';
+import { loadNovnc } from './novnc.ts';
+import { questionDialog, trouble } from './parts.ts';
+import type { View } from './parts.ts';
+import { isWatching, screenView } from './screen-view.ts';
+import type { App, State } from './state.ts';
+import { TEXTS, languageOf } from './texts.ts';
+
+/** Seconds between two readings of the list, while a desktop changes its state and otherwise. */
+const REFRESH = { changing: 2, settled: 15 };
+
+let state: State = { language: languageOf([remembered('language') ?? '', ...navigator.languages]) };
+let leaving = new AbortController();
+const app: App = {
+  get state() {
+    return state;
+  },
+  change(parts) {
+    state = { ...state, ...parts };
+    followAddress();
+    draw();
+  },
+};
+
+addEventListener('hashchange', () => {
+  app.change({ problem: undefined, question: undefined, hasViewerFile: false });
+  if (isListShown()) void readList(app);
+});
+document.addEventListener('close', dialogClosed, { capture: true });
+document.addEventListener('keydown', leaveScreenByKey, { capture: true });
+// Loaded while the user types her password. A failure is handled when a screen is opened.
+loadNovnc().catch(() => undefined);
+void refreshForever();
+
+function followAddress(): void {
+  const [, project, id] = state.session?.user ? (/^#\/([\w-]+)\/([\w-]+)$/.exec(location.hash) ?? []) : [];
+  if (id === state.screen?.ref.id) return;
+  leaving.abort();
+  leaving = new AbortController();
+  const ref = project === undefined || id === undefined ? undefined : { project, id };
+  state = { ...state, screen: ref && { ref, desktop: state.list?.desktops.find((each) => each.id === id) } };
+  if (ref !== undefined) void keepConnected({ app, ref, signal: leaving.signal });
+}
+
+function draw(): void {
+  const view = { app, t: TEXTS[state.language] };
+  const { screen, question } = state;
+  const before = document.querySelector('main');
+  const page = document.getElementById('page');
+  if (page !== null) show(page, h('div', {}, content(view), question && questionDialog(view, question)).children);
+  document.documentElement.lang = state.language;
+  document.title = screen?.desktop ? `${screen.desktop.name} · ${screen.desktop.projectName}` : view.t.title;
+  if (screen?.rfb && screen.rfb.viewOnly !== isWatching(screen)) screen.rfb.viewOnly = isWatching(screen);
+  if (document.querySelector('main') !== before) document.querySelector<HTMLElement>('[data-first]')?.focus();
+  const dialog = document.querySelector('dialog');
+  if (dialog !== null && !dialog.hasAttribute('data-shown')) {
+    dialog.toggleAttribute('data-shown');
+    dialog.showModal();
+  }
+}
+
+function content(view: View): Child {
+  const { session, screen, listProblem } = state;
+  if (screen !== undefined) return screenView(view, screen);
+  if (session === undefined) return [bar(view), h('main', { class: 'list' }, trouble(view.t, listProblem))];
+  return [bar(view), session.user === undefined ? loginView(view, session.domains) : listView(view)];
+}
+
+function dialogClosed(): void {
+  app.change({ question: undefined });
+  state.screen?.rfb?.focus();
+}
+
+function leaveScreenByKey(event: KeyboardEvent): void {
+  const rfb = state.screen?.rfb;
+  if (rfb === undefined || !leavesScreen(event)) return;
+  event.preventDefault();
+  event.stopPropagation();
+  releaseShift(rfb);
+  document.querySelector<HTMLElement>('.tools button')?.focus();
+}
+
+function isListShown(): boolean {
+  return state.session?.user !== undefined && state.screen === undefined && !document.hidden;
+}
+
+async function refreshForever(): Promise<never> {
+  for (let waited = Infinity; ; waited++) {
+    if (state.session === undefined) await readSession(app);
+    const isChanging = state.list?.desktops.some((each) => ['starting', 'stopping', 'resetting'].includes(each.state));
+    const period = isChanging === true || state.listProblem !== undefined ? REFRESH.changing : REFRESH.settled;
+    if (state.session?.user === undefined) waited = 0;
+    else if (isListShown() && waited >= period) {
+      await readList(app);
+      waited = 0;
+    }
+    await pause(1000);
+  }
+}
