@@ -1,11 +1,15 @@
 #!/bin/sh
 # Builds a Debian 13 cloud image from Debian's packages and prints its path: qcow2, boots by BIOS and UEFI, with
 # cloud-init, growpart and the QEMU guest agent. The user is `debian`. Needs root, mmdebstrap and qemu-img.
-# The image is cached until this script changes; delete it to get newer packages.
+# An argument names user data, such as examples/desktop-image.sh, to run in the image first; the disk then has 3 GiB.
+# The image is cached until this script or the user data changes; delete it to get newer packages.
 set -eu
 export PATH="$PATH:/usr/sbin:/sbin"
 cache=${HASTACK_CACHE:-/var/cache/hastack}/debian-guest
-image=$cache/debian-13-$(sha256sum <"$0" | cut -c 1-16).qcow2
+recipe=${1:-}
+[ -z "$recipe" ] || [ -r "$recipe" ] || { echo "cannot read $recipe" >&2; exit 2; }
+mebibytes=$([ -z "$recipe" ] && echo 1024 || echo 3072)
+image=$cache/debian-13-$(cat "$0" ${recipe:+"$recipe"} | sha256sum | cut -c 1-16).qcow2
 build=$cache/build
 root=$build/root
 
@@ -16,6 +20,15 @@ install_packages() {
     --include=systemd-sysv,systemd-resolved,dbus,udev,login,netplan.io,iproute2,iputils-ping,dhcpcd-base \
     --include=cloud-init,cloud-guest-utils,fdisk,e2fsprogs,qemu-guest-agent,openssh-server,sudo,ca-certificates \
     trixie "$root"
+}
+
+# No service starts, and the recipe's final poweroff is ignored.
+run_recipe() {
+  cp --remove-destination /etc/resolv.conf "$root"/etc/resolv.conf
+  cp "$recipe" "$root"/tmp/recipe
+  printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$root"/usr/sbin/policy-rc.d
+  SYSTEMD_OFFLINE=1 unshare --mount --pid --fork --root "$root" --mount-proc sh /tmp/recipe
+  rm "$root"/usr/sbin/policy-rc.d "$root"/tmp/recipe
 }
 
 configure() {
@@ -49,15 +62,16 @@ grub_image() {
 write_disk() {
   disk=$build/disk.raw
   grub_image x86_64-efi efi_gop >"$root"/tmp/BOOTX64.EFI
+  truncate -s "$mebibytes"M "$root"/tmp/disk.raw
   chroot "$root" sh -ec 'cd /tmp; mformat -C -i esp -T 16384 -h 2 -s 32 ::
     mmd -i esp ::EFI ::EFI/BOOT; mcopy -i esp BOOTX64.EFI ::EFI/BOOT/
-    truncate -s 1G disk.raw; printf "2048,16384,ef\n18432,,83,*\n" | sfdisk --quiet --no-reread --no-tell-kernel disk.raw'
+    printf "2048,16384,ef\n18432,,83,*\n" | sfdisk --quiet --no-reread --no-tell-kernel disk.raw'
   mv "$root"/tmp/disk.raw "$root"/tmp/esp "$root"/tmp/BOOTX64.EFI "$build"/
   grub_image i386-pc biosdisk >"$build"/core.img
   dd if="$root"/usr/lib/grub/i386-pc/boot.img of="$disk" bs=440 count=1 conv=notrunc status=none
   dd if="$build"/core.img of="$disk" bs=512 seek=1 conv=notrunc status=none
   dd if="$build"/esp of="$disk" bs=1M seek=1 conv=notrunc status=none
-  mkfs.ext4 -q -F -L root -d "$root" -E "offset=$((9 * 1024 * 1024)),nodiscard" "$disk" 1015M
+  mkfs.ext4 -q -F -L root -d "$root" -E "offset=$((9 * 1024 * 1024)),nodiscard" "$disk" $((mebibytes - 9))M
   qemu-img convert -f raw -O qcow2 "$disk" "$build"/disk.qcow2
 }
 
@@ -68,6 +82,7 @@ if [ ! -e "$image" ]; then
   rm -rf --one-file-system "$build"
   mkdir "$build"
   install_packages
+  [ -z "$recipe" ] || run_recipe
   configure
   write_disk
   mv "$build"/disk.qcow2 "$image"

@@ -3,6 +3,7 @@ import type { Cluster, Vip } from './cluster.ts';
 
 export const DESKTOPS = 'desktops';
 export const PORTAL_UNIT = 'hastack-portal';
+export const IDLE_UNIT = 'hastack-idle-desktops';
 
 /** Undefined: the cluster has no portal. */
 export function edgeVip({ services, vips }: Pick<Cluster, 'services' | 'vips'>): Vip | undefined {

@@ -51,8 +51,9 @@ export async function visit(browser: Browser, origin: string, locale = 'en-GB') 
       page.evaluate<number[] | undefined>(
         `document.querySelector('.canvas canvas')?.getContext('2d').getImageData(${x}, ${y}, 1, 1).data.slice(0, 3).reduce((all, v) => [...all, v], [])`,
       ),
-    async viewerFile(): Promise<string> {
-      const [download] = await Promise.all([page.waitForEvent('download'), press(/^Open in an installed viewer/)]);
+    async viewerFile(desktop = ''): Promise<string> {
+      const button = `Open in an installed viewer: ${desktop}`;
+      const [download] = await Promise.all([page.waitForEvent('download'), press(button)]);
       return readFile(await download.path(), 'utf8');
     },
   };

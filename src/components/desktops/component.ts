@@ -5,7 +5,7 @@ import PORTAL from '#bundles/portal';
 import type { Cluster } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import type { EndpointContribution, HostContext } from '../../model/component.ts';
-import { DESKTOPS, PORTAL_UNIT, proxyFrom } from '../../model/desktop-edge.ts';
+import { DESKTOPS, IDLE_UNIT, PORTAL_UNIT, proxyFrom } from '../../model/desktop-edge.ts';
 import { PORTAL_PORTS, PORTAL_ROUTES } from '../../model/portal.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
@@ -16,8 +16,6 @@ import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { portalFailure } from './failure.ts';
 import { COOKIE_SECRET, IDLE_SECRET, idleSettings, portalSettings } from './settings.ts';
 import { PROGRAM, portalUnit } from './units.ts';
-
-const IDLE_UNIT = 'hastack-idle-desktops';
 
 export default component({
   id: DESKTOPS,
