@@ -23,3 +23,10 @@ it('the instance moves to a host that the drill is about, unless it is on one or
   expect(hostForInstance(computeAndBoardLost, on('cmp3'))).toBeUndefined();
   expect(hostForInstance(serverLost, on('cmp1'))).toBeUndefined();
 });
+
+it('the instance avoids the host of the other instance, unless no other host would do', () => {
+  const beside = (peer: string): Placement => ({ ...on('cmp1'), instance: { host: 'cmp1', router: 'ctl1', peer } });
+  expect(hostForInstance(computeAndBoardLost, beside('cmp2'))).toBe('cmp3');
+  const onlyCmp2 = { target: ({ instance }: Placement) => (instance?.host === 'cmp2' ? 'cmp2' : undefined) };
+  expect(hostForInstance(onlyCmp2, beside('cmp2'))).toBe('cmp2');
+});

@@ -70,9 +70,17 @@ type Wanted = Pick<Drill, 'apart' | 'target'>;
 export function hostForInstance({ target }: Wanted, placement: Placement): string | undefined {
   const { instance, members } = placement;
   if (instance === undefined || target(placement) !== undefined) return undefined;
-  return members('nova-compute').find(
+  return peerLast(members('nova-compute'), instance).find(
     (host) => target({ ...placement, instance: { ...instance, host } }) !== undefined,
   );
+}
+
+/**
+ * The other instance would have to leave its host first. For two minutes after a live migration, Nova's scheduler may then
+ * send it to where the probed one has just arrived, and Nova puts it into ERROR.
+ */
+export function peerLast(hosts: readonly string[], instance: InstancePlace | undefined): readonly string[] {
+  return hosts.toSorted((a, b) => Number(a === instance?.peer) - Number(b === instance?.peer));
 }
 
 /** Of two controllers, one has nothing to do only where the other does all: there the drill says whether it finds its host. */

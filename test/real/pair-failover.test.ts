@@ -1,6 +1,7 @@
 // Guarantees of a DRBD pair: `maintenance` never takes down the only current replica, an isolated primary acknowledges no
 // write that is later lost, and fencing leaves no server off.
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { isOn } from '../../src/lab/power.ts';
 import { systemClock } from '../../src/lib/system-clock.ts';
 import type { Deployment } from './support/deployment.ts';
 import { MINUTES, until } from './support/lab-tools.ts';
@@ -70,7 +71,7 @@ it('powers on a server that Pacemaker switched off instead of rebooting it', LON
 
   await pair.on(primary, 'systemd-run --on-active=1 systemctl poweroff');
   await systemClock.sleep(2 * MINUTES);
-  await expect(pair.on(primary, 'true', 10)).rejects.toThrow(primary);
+  expect(await isOn(await pair.lab(), primary)).toBe(false);
   await pair.change('power', 'on', primary);
   await healthy();
 });
@@ -84,7 +85,7 @@ it('leaves such a server off after recover --without', LONG, async () => {
   await pair.recover('--without', standby);
   await pair.on(primary, `mv ${AGENT}.real ${AGENT}`);
   await systemClock.sleep(1 * MINUTES);
-  await expect(pair.on(standby, 'true', 10)).rejects.toThrow(standby);
+  expect(await isOn(await pair.lab(), standby)).toBe(false);
   await pair.change('power', 'on', standby);
   await healthy();
 });

@@ -1,6 +1,7 @@
 // Live migration of a desktop whose screen is open: the console ends with the old QEMU, and Nova deletes its tokens.
 import { DESKTOPS } from '../../model/desktop-edge.ts';
 import type { Drill, Placement } from '../drill.ts';
+import { peerLast } from '../placement.ts';
 
 const drill: Drill = {
   name: 'desktop-migrated',
@@ -29,10 +30,8 @@ const drill: Drill = {
   healWithinSeconds: 60,
 };
 
-/** Rather not the host of the other instance, which would have to leave first. */
 function destination({ members, instance }: Placement, from: string): string {
-  const others = members('nova-compute').filter((host) => host !== from);
-  return others.find((host) => host !== instance?.peer) ?? others[0] ?? from;
+  return peerLast(members('nova-compute'), instance).find((host) => host !== from) ?? from;
 }
 
 export default drill;
