@@ -10,13 +10,13 @@ const drill: Drill = {
     "Cuts the power of the host that holds the portal's VIP: an open screen must come back by itself, without a new log-in.",
   fault: 'host-power-off',
   services: [DESKTOPS, 'neutron', 'nova', 'glance'],
-  probes: ['desktop-echo'],
+  probes: ['desktop-echo', 'instance-records'],
   target: ({ edgeHolder, instance }) =>
     instance === undefined || instance.host === edgeHolder ? undefined : edgeHolder,
   wants: "the holder of the portal's VIP, and an instance on another host",
   makeFault: ({ actions }, host) => powerOff(actions, host),
   // A new console needs the database and RabbitMQ, and a controller takes a member of each with it.
-  limits: () => ({ 'desktop-echo': { median: 30, worst: 30 } }),
+  limits: () => ({ 'desktop-echo': { median: 30, worst: 30 }, 'instance-records': { median: 30, worst: 30 } }),
   holdSeconds: 15,
   holdAtMostSeconds: 120,
   healWithinSeconds: 300,

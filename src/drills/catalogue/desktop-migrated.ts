@@ -11,7 +11,7 @@ const drill: Drill = {
   fault: 'live-migration',
   services: [DESKTOPS, 'neutron', 'nova', 'glance'],
   shape: ({ hosts }) => hosts.filter(({ roles }) => roles.includes('compute')).length > 1,
-  probes: ['desktop-echo'],
+  probes: ['desktop-echo', 'instance-records'],
   target: ({ instance }) => instance?.host,
   wants: 'an instance, and a second compute host',
   makeFault: ({ moveInstance, placement }, host) => ({
@@ -24,7 +24,7 @@ const drill: Drill = {
     restored: () => Promise.resolve(true),
   }),
   // Nova gives out a console on the new host only when it has finished the migration.
-  limits: () => ({ 'desktop-echo': { median: 10, worst: 10 } }),
+  limits: () => ({ 'desktop-echo': { median: 10, worst: 10 }, 'instance-records': { median: 10, worst: 10 } }),
   holdSeconds: 10,
   holdAtMostSeconds: 60,
   healWithinSeconds: 60,

@@ -14,7 +14,7 @@ const drill: Drill = {
   fault: 'process-killed',
   component: DESKTOPS,
   services: [DESKTOPS, 'neutron', 'nova', 'glance'],
-  probes: ['desktop-echo'],
+  probes: ['desktop-echo', 'instance-records'],
   target: ({ members, instance }) => (instance === undefined ? undefined : members(DESKTOPS)[0]),
   wants: 'a host with the portal, and an instance',
   makeFault: ({ hosts, placement, clock }, first) => {
@@ -33,7 +33,7 @@ const drill: Drill = {
       },
     };
   },
-  limits: () => ({ 'desktop-echo': { median: 5, worst: 5 } }),
+  limits: () => ({ 'desktop-echo': { median: 5, worst: 5 }, 'instance-records': { median: 5, worst: 5 } }),
   holdSeconds: 5,
   holdAtMostSeconds: 60,
   healWithinSeconds: 60,
