@@ -18,7 +18,7 @@ const NAME = 'xfce';
 const SCREENSHOTS = process.env['SCREENSHOTS'];
 /** The guest's processor is emulated. */
 const SLOWLY = { timeout: 15 * MINUTES, interval: 3000 };
-/** Inside the terminal's window, which opens in the middle of the screen. */
+/** Inside the terminal's window, once it is open. */
 const TERMINAL = [640, 500] as const;
 /** On the top panel, between the window buttons and the tray. */
 const PANEL = [700, 10] as const;
@@ -80,7 +80,7 @@ describe.skipIf(TWINS === undefined)('a graphical Debian guest', { timeout: 30 *
     await page.keyboard.press('Enter');
     const typed = [0x28, 0x46, 0x64];
     await expect.poll(async () => pixel(...TERMINAL), SLOWLY).toEqual(typed);
-    if (SCREENSHOTS !== undefined) await page.screenshot({ path: join(SCREENSHOTS, 'portal-screen.png') });
+    if (SCREENSHOTS !== undefined) await page.screenshot({ path: join(SCREENSHOTS, 'portal-xfce.png') });
     await anna.press('Desktops');
     const spice = await spiceScreenshot(await anna.viewerFile(NAME), room.client);
     expect(spice(...TERMINAL)).toEqual(typed);

@@ -4,7 +4,11 @@ import { devices } from '../schema/disks.ts';
 import { existing } from '../schema/existing-ceph.ts';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
+import type { Setting } from './service.ts';
 import { FEW_PROCESSORS, LITTLE_MEMORY, NO_DISKS } from './shared.ts';
+
+/** The default cache policy never reads ahead. librbd stops doing so after 50 MiB, when the guest's kernel has taken over. */
+const READ_AHEAD = { rbd_cache_policy: 'writeback', rbd_readahead_max_bytes: 4_194_304 };
 
 export default service({
   title: 'Ceph',
@@ -43,8 +47,17 @@ export default service({
       in: ['ceph.conf', 'client.nova'],
       // An emulated BIOS keeps a processor busy while it waits for each of 700 reads, and the usual cache reads nothing ahead.
       // Volumes have another user: they are as on servers.
-      set: { rbd_cache_policy: 'writeback', rbd_readahead_max_bytes: 4_194_304 },
+      set: READ_AHEAD,
       why: FEW_PROCESSORS,
     },
+    ...['client.nova', 'client.cinder'].map(
+      (user): Setting => ({
+        for: 'vdi',
+        in: ['ceph.conf', user],
+        set: READ_AHEAD,
+        why: 'firmware and boot loaders read in small sequential requests, and a class boots all at once',
+        source: 'https://docs.ceph.com/en/reef/rbd/rbd-config-ref/#read-ahead-settings',
+      }),
+    ),
   ],
 });
