@@ -91,3 +91,10 @@ it('gives twins a Ceph of their own', () => {
   });
   expect(differences.map(({ option }) => option)).toContain('services.ceph.existing');
 });
+
+it("leaves the operator's ceph.conf alone with a tuning profile", () => {
+  const tuned = (text: string) => checkSpec(`${text}tuning: vdi\n`, 'cluster.yaml', CEPH_FILES).cluster?.overrides.all;
+  expect(tuned(GOOD)).toHaveProperty(['ceph.conf', 'client.cinder']);
+  expect(tuned(CLOUD)).toHaveProperty(['nova.conf']);
+  expect(tuned(CLOUD)).not.toHaveProperty(['ceph.conf']);
+});

@@ -49,6 +49,8 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
   });
   const files = resolveFiles(spec.config);
   const services = resolveServices({ spec, preset, hosts, tuning, defaults });
+  const existingCeph = resolveExistingCeph(spec, (path) => relativeTo(directory, path));
+  const leaves = existingCeph === undefined ? [] : ['ceph.conf'];
   const cluster: Cluster = {
     name: spec.cluster,
     release: own(RELEASE_ALIASES, release.toLowerCase()) ?? release.toLowerCase(),
@@ -58,10 +60,7 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
     hosts,
     availability: resolveAvailability(spec, preset.engine, defaults),
     services,
-    ...given(
-      'existingCeph',
-      resolveExistingCeph(spec, (path) => relativeTo(directory, path)),
-    ),
+    ...given('existingCeph', existingCeph),
     ...given(
       'alertReceivers',
       resolveAlertReceivers(spec, (path) => relativeTo(directory, path)),
@@ -70,7 +69,7 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
       'ldap',
       resolveLdap(spec, (path) => relativeTo(directory, path)),
     ),
-    overrides: { ...files, all: withProfile(tuning, files.all, defaults) },
+    overrides: { ...files, all: withProfile(tuning, files.all, { defaults, leaves }) },
     ...resolveAccess(spec, directory, defaults),
     twinProfile: [],
   };

@@ -15,10 +15,16 @@ export function profileOptions(profile: Profile, service: string, asked: Service
   );
 }
 
+interface Tuning {
+  readonly defaults: Defaults;
+  /** Files that the operator brings, which a profile does not change. */
+  readonly leaves: readonly string[];
+}
+
 /** The files of the spec with the options of the profile that they do not set themselves. */
-export function withProfile(profile: Profile, files: FileOverrides, defaults: Defaults): FileOverrides {
+export function withProfile(profile: Profile, files: FileOverrides, { defaults, leaves }: Tuning): FileOverrides {
   return optionsFor(profile).reduce<FileOverrides>((all, { file, section, option, value, why }) => {
-    if (file === undefined) return all;
+    if (file === undefined || leaves.includes(file)) return all;
     const options = own(own(all, file), section);
     if (options !== undefined && Object.hasOwn(options, option)) return all;
     const at = ['config', file, section, option].filter((part) => part !== '');

@@ -18,7 +18,9 @@ function pauseAgent({ cluster }: HostContext): Resource {
   const kept = acmeVips(cluster).flatMap(({ name }) => ['-e', `"vip": "${name}"`]);
   return runOnce({
     name: 'acme-release',
-    unless: sh`! grep -s '"vip": ' ${SETTINGS} | grep -qvF ${kept} || { echo 'a VIP no longer uses ACME' >&3; exit 1; }`,
+    // The second line: an earlier run was killed before it had stopped the agent.
+    unless: sh`! grep -s '"vip": ' ${SETTINGS} | grep -qvF ${kept} || { echo 'a VIP no longer uses ACME' >&3; exit 1; }
+[ -e ${SETTINGS} ] || [ "$(systemctl is-active ${UNITS.service})" != activating ]`,
     script: sh`rm -f ${SETTINGS}; [ ! -e ${unitPath(UNITS.service)} ] || systemctl stop ${UNITS.service}`,
   });
 }

@@ -4,6 +4,7 @@ import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { directory } from '../../resources/file.ts';
+import { stopLeftoverPortal } from '../desktops/leftover.ts';
 import { hostname } from '../../resources/hostname.ts';
 import { clockResources } from './clock.ts';
 import { hostsFile } from './hosts-file.ts';
@@ -37,5 +38,6 @@ function baseResources(ctx: HostContext): readonly Resource[] {
     ...pythonFixes(),
     ...journal(ctx),
     ...clockResources(ctx),
+    ...stopLeftoverPortal(ctx),
   ];
 }

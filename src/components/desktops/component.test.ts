@@ -17,13 +17,17 @@ function withPortal(options: ServiceOptions = {}): Cluster {
   };
 }
 
+function resourcesOf(cluster: Cluster, host: string) {
+  const deployed = clusterComponents(cluster, COMPONENTS);
+  return desiredState(cluster, deployed, fakeIdentity(cluster, deployed))
+    .components.flatMap(({ steps }) => steps)
+    .flatMap((step) => (step.on === 'each' ? (step.resources.get(host) ?? []) : []));
+}
+
 /** Texts of files and of the firewall, by path. */
 function rendered(cluster: Cluster, host: string): ReadonlyMap<string, string> {
-  const deployed = clusterComponents(cluster, COMPONENTS);
   return new Map(
-    desiredState(cluster, deployed, fakeIdentity(cluster, deployed))
-      .components.flatMap(({ steps }) => steps)
-      .flatMap((step) => (step.on === 'each' ? (step.resources.get(host) ?? []) : []))
+    resourcesOf(cluster, host)
       .map(({ desired }) => desired as { readonly path?: string; readonly content?: string; readonly ruleset?: string })
       .map(({ path = '', content, ruleset }) => [path, content ?? ruleset ?? '']),
   );
@@ -70,6 +74,17 @@ describe('the portal', () => {
 
   it('is switched on without a restart of the APIs', () => {
     expect(files.get('/etc/nova/nova.conf')).toBe(rendered(cloudCluster(), 'ctl2').get('/etc/nova/nova.conf'));
+  });
+
+  it('is stopped on every host that should not run it', () => {
+    const running = (cluster: Cluster, host: string) =>
+      resourcesOf(cluster, host)
+        .filter(({ id }) => /^unit:hastack-(portal|idle-desktops)$/.test(id))
+        .map(({ desired }) => (desired as { readonly active: boolean }).active);
+    const elsewhere = withPortal({ hosts: ['ctl1'] });
+    expect(running(elsewhere, 'ctl1')).toEqual([true, true]);
+    expect(running(elsewhere, 'ctl2')).toEqual([false, false]);
+    expect(running(cloudCluster(), 'ctl1')).toEqual([false, false]);
   });
 
   it('gives instances SPICE unless told not to', () => {

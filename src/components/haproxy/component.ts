@@ -20,6 +20,7 @@ import { beforeOtherWork, hasMirror } from '../shared/mirror.ts';
 import { balancedEndpoints } from '../shared/vips.ts';
 import { HEALTH_PORT, MEASURED, METRICS_PORT, PEERS_PORT, haproxySections } from './config.ts';
 import { addressCertificate } from './edge.ts';
+import { oldCertificates } from './old-certificates.ts';
 import {
   MASTER_SOCKET,
   STALE_SESSIONS_PATH,
@@ -115,6 +116,7 @@ function haproxyResources(ctx: HostContext): readonly Resource[] {
       },
     }),
     unit('haproxy', { onChange: 'reload' }),
+    oldCertificates(certificates(ctx.cluster).map(({ name }) => name)),
     file({
       path: STALE_SESSIONS_PATH,
       content: STALE_SESSIONS_SCRIPT,

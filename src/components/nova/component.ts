@@ -9,7 +9,6 @@ import { hasSpice } from '../../model/desktop-edge.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
-import { stopLeftoverPortal } from '../desktops/leftover.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import type { ApiGroupOptions } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
@@ -112,7 +111,6 @@ function group(ctx: ClusterContext, options: Pick<ApiGroupOptions, 'id' | 'endpo
 function hostResources(ctx: HostContext): readonly Resource[] {
   const spice = hasSpice(ctx.cluster) ? [SPICE] : [];
   return [
-    ...stopLeftoverPortal(ctx.cluster),
     locks(NAME),
     configFile(ctx, {
       path: '/etc/nova/nova.conf',
