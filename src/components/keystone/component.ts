@@ -34,7 +34,7 @@ import {
   keystoneUwsgi,
   readableFor,
 } from './config.ts';
-import { ldapDomain, ldapFiles, ldapHealth, ldapLeftovers, withLdapHandler } from './ldap/resources.ts';
+import { ldapDomain, ldapFiles, ldapForgotten, ldapHealth, ldapLeftovers, withLdapHandler } from './ldap/resources.ts';
 import { PROBE_SECRET, catalogue, setUp } from './objects.ts';
 
 const UNIT = 'unit:keystone';
@@ -90,6 +90,7 @@ export default component({
       on: 'members',
       group: (ctx) => apiGroup(ctx, { id: 'keystone', unit: 'keystone', endpoint, healthPath: HEALTH_PATH }),
     },
+    { on: 'each', resources: ldapForgotten },
     { on: 'one', resources: catalogue },
   ],
   health: (ctx) => [

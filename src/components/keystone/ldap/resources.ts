@@ -2,6 +2,7 @@
 // replace the old ones. The bind password is in one file, which plans never show.
 // Manual: https://docs.openstack.org/keystone/2025.1/admin/configuration.html#integrate-identity-with-ldap
 import createDomain from '#programs/keystone/ldap/create-domain.py';
+import forgetUsers from '#programs/keystone/ldap/forget-users.py';
 import connections from '#programs/keystone/ldap/hastack_ldap.py';
 import check from '#programs/keystone/ldap/hastack_ldap_check.py';
 import handler from '#programs/keystone/ldap/hastack_ldap_handler.py';
@@ -63,6 +64,19 @@ export function ldapFiles(ctx: ClusterContext, unit: ResourceId): readonly Resou
 /** The bind password does not stay behind when the directory leaves the spec. After keystone.conf and the WSGI program. */
 export function ldapLeftovers({ cluster }: ClusterContext): readonly Resource[] {
   return cluster.ldap === undefined ? [absent(LDAP_SETTINGS)] : [];
+}
+
+/** Once every Keystone has restarted without the directory. The domain's file goes last, so a killed run is repeated. */
+export function ldapForgotten({ cluster }: ClusterContext): readonly Resource[] {
+  if (cluster.ldap !== undefined) return [];
+  const files = `${LDAP_ROOT}/*+*+*/keystone.*.conf`;
+  return [
+    runOnce({
+      name: 'keystone-ldap-forget',
+      unless: `! ls ${files} || { echo 'the directory was removed, and its users may still be cached' >&3; exit 1; }`,
+      script: `${withInput('runuser -u keystone -- timeout 240 python3 -I -', forgetUsers)}\nrm -f ${files}`,
+    }),
+  ];
 }
 
 export function withLdapHandler(program: WsgiProgram, { cluster }: ClusterContext): WsgiProgram {
