@@ -68,6 +68,11 @@ describe('an override', () => {
     ['keystone.service: { Servce: { Nice: 1 } }', /mean Service/],
     ['sysctl.conf: { vm.swapiness: 9 }', /mean vm.swappiness/],
     ['local_settings.py: { TIME_ZOEN: UTC }', /mean TIME_ZONE/],
+    ['chrony.conf: { maxdistance: 3 }', /no file named chrony.conf.* Write the base name/],
+    ['nova.conf: { DEFAULT: { debug: ture } }', /^warning at debug: .*`ture`/],
+    ['nova.conf: { DEFAULT: { rpc_response_timeout: 60s } }', /^warning at rpc_response_timeout: .*whole number/],
+    ['my.cnf: { mariadbd: { max_connections: many } }', /^warning at max_connections: .*whole number/],
+    ['rabbitmq.conf: { heartbeat: ten }', /^warning at heartbeat: .*whole number/],
   ])('%s gets one finding', async ([config, says, spec]) => {
     expect(await check(`config: { ${config} }`, spec)).toEqual([expect.stringMatching(says)]);
   });
@@ -124,6 +129,18 @@ describe('a named file', () => {
     const missing = (name: string): unknown => expect.stringMatching(`^critical at ${name}: .*no such file`);
     expect(await check(TLS)).toEqual([missing('a.pem'), missing('b.pem')]);
     expect(await check('apt: { key: c.asc }')).toEqual([missing('c.asc')]);
+  });
+
+  it('that only ssh or an upload reads is a warning', async () => {
+    const line = 'cloud: { images: { a: { file: a.raw, format: raw } } }';
+    expect(await check(line)).toEqual([expect.stringMatching(/^warning at a.raw: There is no file .*a.raw/)]);
+    writeFileSync(join(folder, 'a.raw'), '');
+    expect(await check(line)).toEqual([]);
+    const spec = CLOUD.replace(/^ssh:.*\n/m, '');
+    expect(await check('ssh: { identity: id_none, config: a.raw }', spec)).toEqual([
+      expect.stringMatching(/^warning at id_none: There is no file/),
+    ]);
+    expect(await check('ssh: { identity: ~/.ssh/id_none }', spec)).toEqual([]);
   });
 
   it('is validated as by apply', async () => {

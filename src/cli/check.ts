@@ -72,11 +72,15 @@ async function withDeploymentFindings(loaded: LoadedSpec, { world, flags }: Call
   if (cluster === undefined) return loaded;
   const { hostFeatureFindings } = await import('../spec/host-features.ts');
   const { ringFindings } = await import('./ring-findings.ts');
+  const { absentFileFindings } = await import('./absent-files.ts');
+  const { backupFindings } = await import('./backup-findings.ts');
   const state = { spec: loaded.file, cluster: cluster.name, state: flags.state };
   const findings = [
     ...loaded.findings,
     ...ringFindings(loaded, flags.lab ? labDirectory(state) : stateDirectory(state)),
     ...(await specFileFindings(loaded, world)),
+    ...(await absentFileFindings(loaded)),
+    ...backupFindings(loaded, stateDirectory(state), world.clock.now()),
     ...hostFeatureFindings(cloudFiles, cluster, config),
   ];
   if (config.length === 0) return { ...loaded, findings };

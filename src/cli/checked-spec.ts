@@ -2,6 +2,7 @@
 // Commands that deploy begin with it, so that they refuse exactly what `check` finds critical, before a host is asked.
 import type { Cluster } from '../model/cluster.ts';
 import { formatPosition } from '../model/error.ts';
+import type { Position } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
 import type { LoadedSpec } from '../spec/load.ts';
 
@@ -53,9 +54,9 @@ async function simulated(loaded: LoadedSpec): Promise<readonly Finding[]> {
   const { isCoherent } = await import('../spec/check.ts');
   const { planned, positionOf } = loaded;
   if (planned === undefined || !isCoherent(loaded)) return [];
-  const { pairFindings, promiseFindings } = await import('../phases/simulate.ts');
+  const { idlePromiseFindings, pairFindings, promiseFindings } = await import('../phases/simulate.ts');
   const pairs = pairFindings(planned, positionOf(['hosts']));
   if (Object.keys(planned.availability.capabilities).length === 0) return pairs;
-  const broken = promiseFindings(planned, (capability) => positionOf(['availability', 'capabilities', capability]));
-  return [...pairs, ...broken];
+  const promised = (capability: string): Position => positionOf(['availability', 'capabilities', capability]);
+  return [...pairs, ...promiseFindings(planned, promised), ...idlePromiseFindings(planned, promised)];
 }

@@ -8,6 +8,11 @@ const YES = '--yes answers what would be asked';
 const SPEC = 'the spec needs no flag: `hastack check cluster.yaml`';
 const HOSTS = 'only what differs is changed; --limit HOST,… chooses hosts';
 
+const ADD_HOST = 'add it under hosts in the spec and run `hastack apply`: docs/guide/layouts.md#add-a-host';
+const REMOVE_HOST =
+  'no command retires a host. Drain it with `hastack maintenance HOST` first: docs/guide/layouts.md#remove-a-host-or-a-service';
+
+/** By the whole command where it has several words, else by its last one. */
 const COMMANDS: Readonly<Record<string, string>> = {
   destroy: REMOVE,
   delete: REMOVE,
@@ -17,6 +22,9 @@ const COMMANDS: Readonly<Record<string, string>> = {
   deploy: DEPLOY,
   install: DEPLOY,
   up: DEPLOY,
+  'host add': ADD_HOST,
+  'host remove': REMOVE_HOST,
+  'host delete': REMOVE_HOST,
 };
 
 const FLAGS: Readonly<Record<string, string>> = {
@@ -33,8 +41,8 @@ const FLAGS: Readonly<Record<string, string>> = {
 };
 
 /** Undefined when nobody means anything by it that is known here. */
-export function familiarCommand(word: string): string | undefined {
-  return lookUp(COMMANDS, word);
+export function familiarCommand(word: string, route: readonly string[] = []): string | undefined {
+  return lookUp(COMMANDS, [...route, word].join(' ')) ?? lookUp(COMMANDS, word);
 }
 
 /** With or without its dashes. */

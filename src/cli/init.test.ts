@@ -79,6 +79,17 @@ describe('init', () => {
     expect((await hastack('init', '-o', '-')).err).toMatch(list);
   });
 
+  it('ends the spec with the crontab entries for the backup directory, and still lists backups as off', async () => {
+    const { out, disk } = await hastack('init', '--backups', '/mnt/my nas/100%', '-o', 'site.yaml');
+    const text = disk.get('site.yaml') ?? '';
+    expect(text.trimEnd().split('\n').slice(-2)).toEqual([
+      String.raw`# 17 2 * * * node main.js backup --to '/mnt/my nas/100\%' /somewhere/site.yaml`,
+      String.raw`# 17 4 * * 0 node main.js backup --verify --from '/mnt/my nas/100\%' /somewhere/site.yaml`,
+    ]);
+    expect(checkSpec(text, 'site.yaml').cluster).toBeDefined();
+    expect(out).toMatch(/Backups are off[^]*to your crontab/);
+  });
+
   it('leaves the data to a Ceph that is there, and check says which files it needs', async () => {
     const { out, disk } = await hastack('init', '--servers', '5', '--disks', 'existing', '--yes');
     expect(out).toContain('3 servers run the cloud, 2 run instances');
@@ -115,6 +126,7 @@ describe('init', () => {
     ['--mail ops@example.org', '--mail-server is missing'],
     ['--mail ops@example.org --mail-server mail:70000', 'is not a server with its port'],
     ['--mail-server mail:25', 'it needs --mail'],
+    ['--backups nas:/backups', 'has to be mounted on this machine'],
     ['--project nova', 'nova is reserved'],
     ['--project service', 'service is reserved'],
     ['--preset ceph --servers 3', '--servers has no effect with --preset'],

@@ -51,6 +51,8 @@ describe('words of other tools', () => {
   it.each([
     ['destroy', '`hastack lab down`'],
     ['reset cluster.yaml', '`hastack lab down`'],
+    ['help host add', 'under hosts in the spec'],
+    ['host remove ctl1', '`hastack maintenance HOST`'],
     ['apply --dry-run', '`hastack plan`'],
     ['apply --auto-approve', '--yes'],
     ['check -y', '--yes'],

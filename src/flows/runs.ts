@@ -40,6 +40,23 @@ export function recentRuns(runs: string, most: number): readonly RunSummary[] {
   return found;
 }
 
+/** Whether a backup was taken since the day of `time`. Reads only the journals from that day on. */
+export function backedUpSince(runs: string, time: number): boolean {
+  const day = new Date(time).toISOString().slice(0, 10).replaceAll('-', '');
+  return listRuns(runs)
+    .filter((id) => id >= day)
+    .toReversed()
+    .some((id) => {
+      const lines = linesOf(runs, id);
+      return typeof lines !== 'string' && tookBackup(summaryOf(id, lines));
+    });
+}
+
+/** With --from it only verified an earlier one. */
+function tookBackup({ command, result, typed = '' }: RunSummary): boolean {
+  return command === 'backup' && result === 'ok' && !typed.includes('--from');
+}
+
 /** Or why it cannot be read: a colleague's may be closed to us, and the others are still of use. */
 function linesOf(runs: string, id: string): readonly JournalLine[] | string {
   try {

@@ -1,5 +1,6 @@
 // The failure matrix of a cluster as its spec asks for it, and the promises it breaks as findings of `check`. Pure.
 import { COMPONENTS } from '../components/registry.gen.ts';
+import { listed } from '../lib/text.ts';
 import { CAPABILITIES } from '../model/capability.ts';
 import type { Capability } from '../model/capability.ts';
 import type { Cluster } from '../model/cluster.ts';
@@ -75,6 +76,24 @@ export function promiseFindings(planned: Cluster, positionOf: (capability: strin
     message: broken.message,
     at: positionOf(broken.capability),
     remediation: broken.remediation,
+    source: 'hastack simulate',
+  }));
+}
+
+/** Promises about what no service provides. An info, because presets promise what comes with the first compute host. */
+export function idlePromiseFindings(
+  planned: Cluster,
+  positionOf: (capability: string) => Position,
+): readonly Finding[] {
+  const provided = predictedFailures(planned, COMPONENTS).capabilities.map(({ capability }): string => capability);
+  const idle = Object.keys(planned.availability.capabilities).filter((capability) => !provided.includes(capability));
+  return idle.slice(0, 1).map((first) => ({
+    rule: 'simulate.promise-idle',
+    severity: 'info',
+    impact: 'Users do not get it at all, and simulate and drills report no broken promise for it.',
+    message: `No service of this cluster provides ${listed(idle, 'or')}, which a tier promises.`,
+    at: positionOf(first),
+    remediation: 'Add the services and their hosts, or remove the promise.',
     source: 'hastack simulate',
   }));
 }

@@ -96,7 +96,7 @@ const PATTERNS: readonly Pattern[] = [
     matches: /Permission denied|Too many authentication failures/i,
     says: (target) => `${target.user}@${target.address} does not accept our key`,
     hint: (target) =>
-      `Try ${login(target)} by hand. Load the right key into the agent or set ssh.identityFile; ` +
+      `Try ${login(target)} by hand. Load the right key into the agent or set ssh.identity; ` +
       'the public key belongs into authorized_keys of that user.',
   },
   {
@@ -122,7 +122,7 @@ const PATTERNS: readonly Pattern[] = [
   {
     matches: /Bad configuration option|terminating, \d+ bad configuration|Can't open user config file/i,
     says: () => 'ssh does not understand its configuration',
-    hint: () => 'Correct the file that is named here (ssh.configFile or ~/.ssh/config).',
+    hint: () => 'Correct the file that is named here (ssh.config or ~/.ssh/config).',
   },
   {
     matches: /ENOENT/,

@@ -57,6 +57,11 @@ async function checkWithFiles(text: string, path: string): Promise<SpecCheck> {
   return checkSpec(text, path, new Map(files));
 }
 
+/** For a file that is too large or too secret to be read only for this. */
+export async function isThere(path: string): Promise<boolean> {
+  return (await stat(path).catch(() => undefined)) !== undefined;
+}
+
 /** A file that the spec names. One that may not be read is as good as missing; the finding names it. */
 async function readIfThere(path: string): Promise<string | undefined> {
   try {

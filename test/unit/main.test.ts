@@ -139,6 +139,8 @@ describe('the program', () => {
       ['SMTP server', ''],
       ['nothing is not a server with its port', 'mail.example.org:587'],
       ['SMTP user', ''],
+      ['for backups', 'nas:/backups'],
+      ['is not an absolute path', '\u0015/srv/backups'],
       ['first project', ''],
       ['short name', 'attic'],
     ]);
@@ -146,7 +148,7 @@ describe('the program', () => {
     expect(readFileSync(join(root, 'asked.yaml'), 'utf8')).toMatch(
       /^cluster: attic$[^]*public: .*192\.168\.7\.9, name: cloud\.example\.org[^]* two: +\{.*192\.168\.7\.22 /m,
     );
-    expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients', 'spec.alerts-unheard']);
+    expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients', 'spec.alerts-unheard', 'spec.protection-off']);
   }, 60_000);
 
   it('asks somebody with eight servers what they are for, and for two networks', async () => {
@@ -172,11 +174,15 @@ describe('the program', () => {
       ['Free addresses there', '203.0.113.1-99'],
       ['203.0.113.1 is in it, the address of the router', '\u0015203.0.113.50-99'],
       ['mail address for alerts', ''],
+      ['for backups', ''],
       ['first project', ''],
       ['short name', ''],
     ]);
     expect(said).toContain('wrote eight.yaml (3 servers run the cloud and keep its data, 5 run instances)');
-    expect(await foundIn('eight.yaml')).toEqual(['spec.no-recipients', 'spec.protection-off', 'spec.protection-off']);
+    expect(await foundIn('eight.yaml')).toEqual([
+      'spec.no-recipients',
+      ...Array.from({ length: 3 }, () => 'spec.protection-off'),
+    ]);
   }, 60_000);
 
   it('offers the DRBD pair for two servers', async () => {
@@ -194,6 +200,7 @@ describe('the program', () => {
       ['People will find the cloud there', ''],
       ['find each other there', ''],
       ['One more free address', ''],
+      ['for backups', ''],
     ]);
     expect(said).toMatch(/wrote pair\.yaml \(2 servers as a DRBD pair[^]*hastack state bmc pair\.yaml/);
   }, 60_000);

@@ -1,5 +1,6 @@
-// Misspelt, misplaced and obsolete names in overrides. The audit's rules about names run on the rendered files, and a hit
-// on a line that an override wrote is reported at that override. Never critical: a plug-in may add options.
+// Misspelt, misplaced and obsolete names in overrides, and values that their option does not take. The audit's rules
+// about these run on the rendered files, and a hit on a line that an override wrote is reported at that override.
+// Never critical: a plug-in may add options.
 import { Estate } from '../../audit/estate.ts';
 import type { AuditFinding } from '../../audit/finding.ts';
 import { RULE_FAMILIES } from '../../audit/rules/registry.gen.ts';
@@ -28,13 +29,25 @@ const NAME_RULES: ReadonlySet<string> = new Set(
     host: ['SY08', 'SY10'],
   }).flat(),
 );
+/** Only rules about numbers, switches and choices: their messages quote the value, so it must not be a password. */
+const VALUE_RULES: ReadonlySet<string> = new Set(
+  Object.values({
+    several: ['TY05', 'TY08'],
+    openstack: ['OT33', 'NV24'],
+    mariadb: ['DB42', 'DB43', 'DC12'],
+    rabbitmq: ['MQ36'],
+    corosync: ['PC53', 'PC74'],
+    drbd: ['DR03', 'DR22'],
+    ceph: ['SU01', 'ST44'],
+  }).flat(),
+);
 /** Its sections are open to plug-ins and drivers, whose options the tables lack. */
 const MAY_BE_PLUGIN = 'OT30';
 
 export function unknownNames(traces: readonly Trace[], release: string): readonly OverrideProblem[] {
   const files = [...new Set(traces.flatMap(linesOf).map(({ file }) => file))];
   const estate = new Estate({ files, assumed: { ...DEBIAN_VERSIONS, openstack: release } });
-  const rules = RULE_FAMILIES.flat().filter(({ id }) => NAME_RULES.has(id));
+  const rules = RULE_FAMILIES.flat().filter(({ id }) => NAME_RULES.has(id) || VALUE_RULES.has(id));
   const byFile = grouped(audit(estate, rules).findings, ({ at }) => at.file);
   return traces.flatMap((trace) =>
     linesOf(trace).flatMap((place) => problemAt(trace.entry, place, byFile.get(place.file.path) ?? []) ?? []),
@@ -76,7 +89,7 @@ function headerOf({ file, line }: RenderedLine, section: string): number {
 function problemOf({ file, paths }: ConfigEntry, on: 'section' | 'option', found: AuditFinding): OverrideProblem {
   const meant = /^\[?([\w.-]+)\]?$/.exec(found.write ?? '')?.[1];
   return {
-    rule: RULE,
+    rule: VALUE_RULES.has(found.rule) ? 'spec.config-value' : RULE,
     severity: found.rule === MAY_BE_PLUGIN ? 'info' : 'warning',
     impact: found.impact.replace(/^[A-Z]: /, ''),
     source: `audit rule ${found.rule}`,

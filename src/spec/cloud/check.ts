@@ -15,9 +15,11 @@ import { readYamlText, yamlFinding } from '../yaml-text.ts';
 import { endedCourses, rostersWithoutGrace, studentMistakes } from './course-mistakes.ts';
 import { directoryMistakes } from './directory-mistakes.ts';
 import { mistakesIn } from './mistakes.ts';
+import { misspeltNames } from './misspelt-names.ts';
 import { everyObject } from './objects.ts';
 import type { CloudFile } from './objects.ts';
 import { exhaustedPools } from './pool-capacity.ts';
+import { unreadCloudKeys } from './unread-keys.ts';
 
 export const CLOUD_RULE = 'spec.cloud';
 
@@ -59,9 +61,12 @@ export function checkCloud(
   const { networks, ldap } = cluster ?? {};
   const all = files.map(({ spec }): CloudSpec => spec);
   const physical = networks?.filter(({ zone }) => zone === 'edge').map(({ name }) => name);
+  const misspelt = misspeltNames(all);
   const hits = files.flatMap((file) =>
     [
       ...mistakesIn({ spec: file.spec, all, physical }),
+      ...unreadCloudKeys(file.spec, networks),
+      ...misspelt(file.spec),
       ...endedCourses(file, today),
       ...rostersWithoutGrace(file, files),
     ].map((hit) => ({ ...hit, file })),

@@ -30,6 +30,7 @@ import ldap from './ldap.ts';
 import mirrorHosts from './mirror-hosts.ts';
 import missingAddress from './missing-address.ts';
 import missingInterface from './missing-interface.ts';
+import missingService from './missing-service.ts';
 import missingVip from './missing-vip.ts';
 import networkAgents from './network-agents.ts';
 import noExternalNetwork from './no-external-network.ts';
@@ -37,6 +38,7 @@ import noFencing from './no-fencing.ts';
 import noRecipients from './no-recipients.ts';
 import notDeployable from './not-deployable.ts';
 import onTrial from './on-trial.ts';
+import optionWithoutEffect from './option-without-effect.ts';
 import overlappingNetworks from './overlapping-networks.ts';
 import promiseNotKept from './promise-not-kept.ts';
 import protectionOff from './protection-off.ts';
@@ -95,6 +97,7 @@ export const SPEC_RULES = [
   mirrorHosts,
   missingAddress,
   missingInterface,
+  missingService,
   missingVip,
   networkAgents,
   noExternalNetwork,
@@ -102,6 +105,7 @@ export const SPEC_RULES = [
   noRecipients,
   notDeployable,
   onTrial,
+  optionWithoutEffect,
   overlappingNetworks,
   promiseNotKept,
   protectionOff,
@@ -161,6 +165,7 @@ export type SpecRuleFile =
   | 'mirror-hosts'
   | 'missing-address'
   | 'missing-interface'
+  | 'missing-service'
   | 'missing-vip'
   | 'network-agents'
   | 'no-external-network'
@@ -168,6 +173,7 @@ export type SpecRuleFile =
   | 'no-recipients'
   | 'not-deployable'
   | 'on-trial'
+  | 'option-without-effect'
   | 'overlapping-networks'
   | 'promise-not-kept'
   | 'protection-off'

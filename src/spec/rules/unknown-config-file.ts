@@ -1,10 +1,10 @@
 // Overrides for files that nothing renders have no effect. Paths (/etc/...) are checked in phases/overrides.
+import { nearest } from '../../lib/nearest.ts';
 import { entriesOf } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';
 import { knownConfigFiles } from '../services.ts';
 import type { ClusterSpec } from '../schema.ts';
 import { specRule } from './rule.ts';
-import { knownInstead } from './wording.ts';
 
 export default specRule({
   id: 'spec.unknown-config-file',
@@ -27,9 +27,10 @@ export default specRule({
 
 function suggest(name: string, known: readonly string[]): string {
   if (/^keystone\..+\.conf$/.test(name)) return 'Remove it, and configure LDAP under services.keystone.ldap.';
-  const instead = knownInstead(name, known, 'file');
-  return instead.startsWith('Did')
-    ? instead
+  // Further apart are the files of other programs: chrony.conf is no slip for corosync.conf.
+  const meant = nearest(name, known, 2);
+  return meant !== undefined
+    ? `Did you mean ${meant}?`
     : 'Write the base name (keystone.conf) or the path of a file that takes overrides; see docs/guide/overrides.md.';
 }
 

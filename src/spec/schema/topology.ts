@@ -22,14 +22,21 @@ export const network = z
       .describe('MTU in bytes, end to end.')
       .meta({ title: 'an MTU in bytes, 576 to 65535', examples: [1500] }),
     interface: value.interfaceName.optional().describe('Interface on every host; a host may name another one.'),
-    gateway: value.address.optional().describe('Default gateway on this network.'),
+    gateway: value.address
+      .optional()
+      .describe(
+        "The router on this network; of an edge network, the gateway of instances. hastack does not change the hosts' routes.",
+      ),
     floating: value.addressRange.optional().describe('Range of floating IPs.'),
   })
   .meta({ title: 'a network', examples: ['{ cidr: 10.10.1.0/24, interface: eno1 }'] });
 
 export const uses = z
   .strictObject(Object.fromEntries(NETWORK_USES.map((use) => [use, value.reference.optional()])) as UsesShape)
-  .describe('Which network carries what; the defaults fit most clusters.');
+  .describe(
+    'Which network carries what. Unless given, internal, tunnel, storage and replication use the network named `data`, else the management network; ceph-cluster follows replication, public the public VIP, and provider is the first edge network. A network named after a use does not get it.',
+  )
+  .meta({ examples: ['{ storage: storage, tunnel: tunnel }'] });
 
 type UsesShape = Record<(typeof NETWORK_USES)[number], z.ZodOptional<typeof value.reference>>;
 

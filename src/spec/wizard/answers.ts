@@ -35,6 +35,7 @@ export const QUESTIONS: Readonly<Record<Key, Question>> = {
   mail: protection.mail,
   mailServer: protection.mailServer,
   mailUser: protection.mailUser,
+  backups: protection.backups,
   project: servers.project,
   cluster: servers.cluster,
 };

@@ -1,5 +1,5 @@
-// Questions about fencing and alerts. BMC and mail addresses have no example defaults: a forgotten example would
-// send passwords and alerts to somebody else's machine.
+// Questions about fencing, alerts and backups. BMC and mail addresses have no example defaults: a forgotten example
+// would send passwords and alerts to somebody else's machine.
 import { plural } from '../../lib/text.ts';
 import { mailAddress, mailServer as smtpServer } from '../services/monitoring.ts';
 import { addressText, addressesIn, isThere, ownerOf, quoted } from './addresses.ts';
@@ -105,6 +105,20 @@ export const mailUser: Question = {
   needs: '--mail',
   usual: () => NONE,
   take: (answer) => (isNone(answer) ? { value: NONE } : takeUser(answer, 255)),
+};
+
+export const backups: Question = {
+  asks: 'A directory on this machine for backups of the control plane?',
+  help: 'Best on another disk or a mounted NAS, such as /mnt/nas/cloud. You get the lines for your crontab. Or none.',
+  usual: () => NONE,
+  take: (answer) => {
+    if (isNone(answer)) return { value: NONE };
+    if (answer.startsWith('/') && isPrintable(answer)) return { value: answer };
+    return {
+      wrong: `${quoted(answer)} is not an absolute path`,
+      write: 'write it like /srv/backups, or none; a NAS or a bucket has to be mounted on this machine',
+    };
+  },
 };
 
 /** `longest`: the schema's limit. */

@@ -18,11 +18,17 @@ const RULES: readonly `spec.${SpecRuleFile}`[] = [
   'spec.no-recipients',
 ];
 
-const BACKUPS: Gap = {
+export const BACKUPS_OFF: Gap = {
   message: 'Backups are off.',
   impact: 'Deleted or damaged data cannot be restored.',
   remediation:
     'Schedule `hastack backup --to DIR`, and back up images, volumes and instance disks separately (docs/guide/backup.md).',
+};
+
+const BACKUPS_PREPARED: Gap = {
+  ...BACKUPS_OFF,
+  remediation:
+    'After the first apply, add the two lines at the end of the spec to your crontab. Back up images, volumes and instance disks separately.',
 };
 
 const FAILOVER: Gap = {
@@ -50,13 +56,14 @@ const CEPH_ALERTS: Gap = {
   remediation: 'Add metrics: true under ceph, and rehearse it (docs/guide/monitoring.md).',
 };
 
-export function stillOff(text: string, file: string): readonly Gap[] {
+/** `hasCrontab`: the spec ends with the crontab entries for backups. */
+export function stillOff(text: string, file: string, hasCrontab = false): readonly Gap[] {
   const { findings, cluster } = checkSpec(text, file);
   const found = RULES.flatMap((id) => findings.filter(({ rule }) => rule === id));
   return [
     ...(cluster === undefined ? [] : layoutGaps(cluster)),
     ...found.map(({ message, impact, remediation }) => ({ message, impact, remediation })),
-    BACKUPS,
+    hasCrontab ? BACKUPS_PREPARED : BACKUPS_OFF,
   ];
 }
 

@@ -47,6 +47,22 @@ const CASES: readonly RuleCase[] = [
     ],
   },
   {
+    rule: 'missing-service',
+    why: 'no database',
+    edits: [['services:', 'services:\n  galera: false']],
+    line: 'galera: false',
+    says: /^galera is off, but keystone needs it/,
+    follow: [['  galera: false\n', '']],
+  },
+  {
+    rule: 'option-without-effect',
+    why: 'an NFS server without its store',
+    edits: [COMPUTE, ['services:', 'services:\n  cinder: { server: "10.2.0.50:/cinder" }']],
+    line: 'cinder:',
+    says: /^services.cinder.server has no effect: the store of cinder is lvm/,
+    follow: [['{ server:', '{ store: nfs, server:']],
+  },
+  {
     rule: 'identity-driver',
     why: 'LDAP',
     edits: [['token: { expiration: 7200 }', 'identity: { driver: ldap }']],
