@@ -55,6 +55,8 @@ rows:
     - [enable_hacluster, 'yes', 'services.instance-ha deploys Pacemaker']
     - [enable_ceph_rgw, 'yes', 'the gateway stays with your Ceph; this version does not register it in Keystone']
     - [enable_mariabackup, 'yes', 'schedule `hastack backup` instead']
+    - ['enable_swift(_s3api)?', 'yes', 'Swift needs empty disks: name them in services.swift.devices']
+    - [enable_letsencrypt, 'yes', 'write tls: { acme: { acceptTerms: true } }, in place of tls.public']
     - [enable_proxysql, 'yes', 'HAProxy balances the database instead']
     - ['enable_(etcd|redis|valkey)', 'yes', 'the spec has etcd only where Cinder needs it for locks']
     - ['enable_prometheus_.*', 'yes|no', 'services.monitoring has a fixed set of components and exporters']

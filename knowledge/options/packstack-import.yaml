@@ -68,12 +68,8 @@ rows:
       ]
     - [NAGIOS_INSTALL, 'yes', 'Nagios: monitoring below services sends mails']
     - [VMWARE_BACKEND, 'yes', 'instances on VMware: they run on KVM here']
-    - [
-        KEYSTONE_IDENTITY_BACKEND,
-        'ldap',
-        'users from LDAP: not supported. An LDAP driver in keystone.conf would hide the administrator and the service accounts',
-      ]
-    - [GLANCE_BACKEND, 'swift', 'Swift is not supported (services.glance.store: ceph, file or nfs)']
+    - [KEYSTONE_IDENTITY_BACKEND, 'ldap', 'give the directory a domain of its own with services.keystone.ldap']
+    - [GLANCE_BACKEND, 'swift', 'images cannot be kept in Swift (services.glance.store: ceph, file or nfs)']
     - [
         NEUTRON_ML2_MECHANISM_DRIVERS,
         '.*(sriov|linuxbridge|arista|mlnx|hyperv).*',

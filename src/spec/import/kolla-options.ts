@@ -38,10 +38,11 @@ export function keptOptions(
     ...(mode === undefined ? [] : [`libvirt: { cpu_mode: ${JSON.stringify(mode.value)} }`]),
   ];
   const from = [...new Set(ratios.map(({ at }) => at.file)), ...(mode === undefined ? [] : [mode.from])].join(', ');
-  const lost = [...files.values()].flatMap((options) => {
+  const lost = [...files].flatMap(([name, options]) => {
     const left = options.filter((option) => !ratios.includes(option));
     const keys = [...new Set(left.map(({ key }) => key))].join(', ');
-    return left.slice(0, 1).map(({ at }) => ({ at, message: `write below config what you still need of: ${keys}` }));
+    const place = name.startsWith('keystone/domains/') ? 'services.keystone.ldap' : 'config';
+    return left.slice(0, 1).map(({ at }) => ({ at, message: `write below ${place} what you still need of: ${keys}` }));
   });
   const unread = [...paths.keys()]
     .filter((name) => !imported.includes(name) && (files.get(name) ?? []).length === 0)

@@ -14,12 +14,11 @@ interface Dependency {
 
 const APIS = SERVICE_NAMES.filter((name) => SERVICES[name].openstack !== undefined);
 
-/** Not listed: a missing Nova under instance HA, and the stores of Glance and Cinder, which have their own rules. */
+/** Not listed: memcached, which is optional, and what has its own rule, such as the stores of Glance and Cinder. */
 const DEPENDENCIES: readonly Dependency[] = [
   { providers: ['keystone'], users: APIS.filter((name) => name !== 'keystone') },
   { providers: ['galera', 'mariadb'], users: APIS.filter((name) => SERVICES[name].openstack?.localDatabase === true) },
   { providers: ['rabbitmq'], users: ['nova', 'neutron', 'cinder', 'heat'] },
-  { providers: ['memcached'], users: ['keystone', 'horizon'] },
   { providers: ['haproxy'], users: SERVICE_NAMES.filter((name) => SERVICES[name].atVip === true) },
   { providers: ['keepalived'], users: ['haproxy', 'pacemaker'] },
   { providers: ['pacemaker'], users: ['instance-ha', 'drbd'] },
@@ -44,7 +43,7 @@ export default specRule({
           path: ['services', off],
           on: 'key',
           message: `${off} is off, but ${listed(waiting)} ${waiting.length === 1 ? 'needs' : 'need'} it.`,
-          remediation: `Remove ${off}: false. hastack does not use one that it has not deployed.`,
+          remediation: `Remove ${off}: false, or turn off what needs it.`,
         },
       ];
     }),
