@@ -4,7 +4,7 @@ import { pathText } from './positions.ts';
 import type { SpecPath } from './positions.ts';
 import type { Hit } from './rules/rule.ts';
 
-export const UNREAD = 'apply does the same as without this key.';
+export const UNREAD = 'Nothing uses its value.';
 
 export interface Unread {
   readonly path: SpecPath;
