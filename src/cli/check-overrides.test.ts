@@ -128,7 +128,7 @@ describe('a named file', () => {
   it('that is missing is critical', async () => {
     const missing = (name: string): unknown => expect.stringMatching(`^critical at ${name}: .*no such file`);
     expect(await check(TLS)).toEqual([missing('a.pem'), missing('b.pem')]);
-    expect(await check('apt: { key: c.asc }')).toEqual([missing('c.asc')]);
+    expect(await check('apt: { key: c.asc, mirror: "http://a.example/debian" }')).toEqual([missing('c.asc')]);
   });
 
   it('that only ssh or an upload reads is a warning', async () => {

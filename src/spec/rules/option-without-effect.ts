@@ -27,11 +27,12 @@ function storeOptions({ cluster }: RuleInput): readonly Unread[] {
   const { services } = cluster;
   const images = services['glance'] && (services['glance']['store'] ?? ('ceph' in services ? 'ceph' : 'file'));
   const only = (service: string, option: string, store: string): Unread => {
-    const actual = service === 'glance' ? images : volumeStore(cluster);
+    const found = service === 'glance' ? images : volumeStore(cluster);
+    const actual = typeof found === 'string' ? found : '';
     return {
       path: ['services', service, option],
-      when: actual !== undefined && actual !== store,
-      because: `the store of ${service} is ${String(actual)}`,
+      when: actual !== '' && actual !== store,
+      because: `the store of ${service} is ${actual}`,
       fix: `Write store: ${store} (existing data does not move)`,
     };
   };
