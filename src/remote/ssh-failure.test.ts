@@ -25,7 +25,7 @@ test.each([
   ['ops is not in the sudoers file.', /may not use sudo/, /ssh\.user/],
   ['sh: 1: exec: sudo: not found', /no sudo on the host/, /ssh\.sudo: false/],
   ['sh: 1: exec: perl: not found', /no Debian/, /Debian 13/],
-  ['/s/config: line 3: Bad configuration option: foo', /does not understand/, /ssh\.configFile/],
+  ['/s/config: line 3: Bad configuration option: foo', /does not understand/, /ssh\.config/],
   ['spawn ssh ENOENT', /no ssh on this machine/, /openssh-client/],
   ['something new', /connection ended \(exit status 255\) \[something new\]/, /by hand/],
 ])('%s', (stderr, message, hint) => {
