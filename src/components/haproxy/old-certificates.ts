@@ -14,7 +14,10 @@ interface Places {
 const ON_HOSTS: Places = { directory: TLS_DIRECTORY, config: '/etc/haproxy/haproxy.cfg' };
 
 /** `wanted`: names of certificates. The .crt goes last, so an interrupted run finds the rest again. */
-export function oldCertificates(wanted: readonly string[], { directory, config }: Places = ON_HOSTS): Resource<RunDesired> {
+export function oldCertificates(
+  wanted: readonly string[],
+  { directory, config }: Places = ON_HOSTS,
+): Resource<RunDesired> {
   const forEach = (action: string): string => `${sh`cd ${directory} 2>/dev/null || exit 0
 for file in haproxy-*.crt; do
   name=$(basename -- "$file" .crt)

@@ -50,14 +50,12 @@ export default service({
       set: READ_AHEAD,
       why: FEW_PROCESSORS,
     },
-    ...['client.nova', 'client.cinder'].map(
-      (user): Setting => ({
-        for: 'vdi',
-        in: ['ceph.conf', user],
-        set: READ_AHEAD,
-        why: 'firmware and boot loaders read in small sequential requests, and a class boots all at once',
-        source: 'https://docs.ceph.com/en/reef/rbd/rbd-config-ref/#read-ahead-settings',
-      }),
-    ),
+    ...['client.nova', 'client.cinder'].map((user): Setting => ({
+      for: 'vdi',
+      in: ['ceph.conf', user],
+      set: READ_AHEAD,
+      why: 'firmware and boot loaders read in small sequential requests, and a class boots all at once',
+      source: 'https://docs.ceph.com/en/reef/rbd/rbd-config-ref/#read-ahead-settings',
+    })),
   ],
 });
