@@ -25,7 +25,7 @@ it("deletes what the cluster's CA issued for a VIP that neither the spec nor hap
   const status = (text: string) => spawnSync('sh', ['-ec', `exec 3>&1\n${text}`]).status;
   expect(status(unless), 'without haproxy.cfg').toBe(0);
 
-  writeFileSync(config, `bind :443 ssl crt ${directory}/haproxy-named.pem\n`);
+  writeFileSync(config, 'bind :443 ssl crt haproxy-named.pem\n');
   const before = readdirSync(directory);
   expect([status(unless), status(script), status(unless)]).toEqual([1, 0, 0]);
   expect(readdirSync(directory)).toEqual(before.filter((name) => !name.includes('desk')));

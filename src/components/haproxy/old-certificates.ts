@@ -22,7 +22,7 @@ export function oldCertificates(
 for file in haproxy-*.crt; do
   name=$(basename -- "$file" .crt)
   printf '%s\\n' ${wanted} | grep -qxF -- "$name" && continue
-  [ -s ${config} ] && ! grep -qF -- "/$name." ${config} || continue
+  [ -s ${config} ] && ! grep -qF -- "$name." ${config} || continue
   openssl verify -no_check_time -no-CApath -no-CAstore -CAfile ca.crt "$file" >/dev/null 2>&1 || continue`}
   ${action}
 done`;

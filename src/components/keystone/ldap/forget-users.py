@@ -1,4 +1,4 @@
-"""Invalidates the part of Keystone's cache that holds users, and nothing else in memcached.
+"""Invalidates Keystone's default cache region, which holds users. Sessions and other services' entries stay.
 
 After the directory is removed, Keystone would find its users in the cache, look for their passwords in SQL and crash.
 """

@@ -13,6 +13,7 @@ import type { ClusterContext, HealthCheck } from '../../../model/component.ts';
 import { LDAP_SECRET } from '../../../model/ldap.ts';
 import type { Ldap, LdapTree } from '../../../model/ldap.ts';
 import type { Resource, ResourceId } from '../../../model/resource.ts';
+import { STAMP_DIRECTORY } from '../../../model/unit.ts';
 import { sh } from '../../../remote/shell.ts';
 import { absent, file } from '../../../resources/file.ts';
 import { runOnce } from '../../../resources/run.ts';
@@ -69,12 +70,16 @@ export function ldapLeftovers({ cluster }: ClusterContext): readonly Resource[] 
 /** Once every Keystone has restarted without the directory. The domain's file goes last, so a killed run is repeated. */
 export function ldapForgotten({ cluster }: ClusterContext): readonly Resource[] {
   if (cluster.ldap !== undefined) return [];
-  const files = `${LDAP_ROOT}/*+*+*/keystone.*.conf`;
+  const [header = ''] = managedHeader('#').split('\n');
+  const ours = `${sh`grep -lsxF -- ${header}`} ${LDAP_ROOT}/*+*+*/keystone.*.conf`;
   return [
     runOnce({
       name: 'keystone-ldap-forget',
-      unless: `! ls ${files} || { echo 'the directory was removed, and its users may still be cached' >&3; exit 1; }`,
-      script: `${withInput('runuser -u keystone -- timeout 240 python3 -I -', forgetUsers)}\nrm -f ${files}`,
+      // Without its stamp, Keystone's restart is still pending.
+      unless: `[ -e ${STAMP_DIRECTORY}/keystone ] && ${ours} || exit 0
+echo 'the directory was removed, and its users may still be cached' >&3; exit 1`,
+      script: `${withInput('runuser -u keystone -- timeout 240 python3 -I -', forgetUsers)}
+${ours} | xargs -d '\\n' rm -f --`,
     }),
   ];
 }
