@@ -14,6 +14,8 @@ import { ADMIN_SECRET, BOOTSTRAP_SECRET, FSID_SECRET, MON_SECRET, monitorHosts }
 import { ADMIN_CAPABILITIES } from './users.ts';
 
 const START_TIMEOUT = 180;
+/** Seconds: two rounds with Ceph's default mon_election_timeout. */
+const ELECTION = 10;
 
 export function monitorGroup(ctx: ClusterContext): MemberGroup {
   const hosts = monitorHosts(ctx.cluster);
@@ -24,7 +26,7 @@ export function monitorGroup(ctx: ClusterContext): MemberGroup {
     units: hosts.map((host) => `unit:${monitorUnit(host)}`),
     startTimeout: START_TIMEOUT,
     restartOutage: { low: 0, expected: 0, high: 3 },
-    read: (host) => ({ text: readScript(host), timeout: 20 }),
+    read: (host) => ({ text: readScript(host), timeout: 20 + ELECTION }),
     parse: (_host, output) => parseMonitor(output),
     form: () => hosts.map((host) => step('make and start a monitor', host, makeMonitor(ctx, host, mapOfSpec(ctx)))),
     join: (host) => [step('start the monitor', host, makeMonitor(ctx, host, MAP_OF_OTHERS))],
@@ -44,11 +46,16 @@ function dataOf(host: string): string {
   return `/var/lib/ceph/mon/ceph-${host}`;
 }
 
+/** Every join or restart causes an election, during which no monitor is in the quorum. That is not an outage. */
 function readScript(host: string): string {
   return `
 printf 'unit %s\\n' "$(${sh`systemctl is-active ${`${monitorUnit(host)}.service`} 2>/dev/null`} || true)"
 [ -z "$(${sh`ls -A -- ${dataOf(host)} 2>/dev/null`})" ] || echo trace
-printf 'status %s\\n' "$(${askMonitor(host)} || true)"
+end=$(($(date +%s) + ${ELECTION}))
+while status=$(${askMonitor(host)} || true); [ "$(date +%s)" -lt "$end" ]; do
+  case "$status" in *'"electing"'*) sleep 1 ;; *) break ;; esac
+done
+printf 'status %s\\n' "$status"
 `;
 }
 

@@ -15,6 +15,7 @@ import { clusterComponents } from '../../phases/desired.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { askDaemon } from './admin-socket.ts';
 import ceph from './component.ts';
+import { monitorGroup } from './monitors.ts';
 import { osdGroup } from './osds.ts';
 
 const cluster = storageCluster();
@@ -30,6 +31,21 @@ describe('admin socket', () => {
   afterEach(() => {
     server.close();
     rmSync(directory, { recursive: true });
+  });
+
+  it('reads a monitor when its election is over', async () => {
+    const states = ['electing', 'peon'];
+    server = createServer((socket) => {
+      socket.once('data', () => {
+        const body = Buffer.from(JSON.stringify({ state: states.shift(), quorum: [0, 1] }));
+        socket.end(Buffer.concat([Buffer.from([0, 0, 0, body.length]), body]));
+      });
+    });
+    await new Promise<void>((resolve) => {
+      server.listen(join(directory, 'ceph-mon.sto1.asok'), resolve);
+    });
+    const script = monitorGroup(clusterContext(input)).read('sto1').text.replace('/run/ceph/', `${directory}/`);
+    expect((await promisify(execFile)('sh', ['-ec', script])).stdout).toContain('"state": "peon"');
   });
 
   it('sends a command and reads an answer that comes in pieces', async () => {
