@@ -9,6 +9,7 @@ import { parseDocument } from 'yaml';
 import { power } from '../../src/lab/power.ts';
 import { diskName, swiftStorageHosts } from '../../src/model/swift.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
+import { prometheusAt } from './support/monitoring-looks.ts';
 import * as steps from './support/object-store-steps.ts';
 import { EDITED, edit, expectNoChanges, refusal } from './support/object-store-steps.ts';
 import { SPEC, TWINS, hastack, healthy, json, on } from './support/running-twins.ts';
@@ -63,6 +64,21 @@ describe.skipIf(TWINS === undefined)('Swift', { timeout: 30 * MINUTES }, () => {
     expect(await refusal('apply', '--yes')).toMatch(/used is not empty/);
     expect(await on(last, 'cat /var/lib/swift-disks/used/*; rm -r /var/lib/swift-disks/used')).toBe('data\n');
     expect(await runs()).toBe(before);
+  });
+
+  it('raises an alert for a disk that is gone', async () => {
+    const ask = prometheusAt(store.lab.cluster.hosts[0]?.addresses['data'] ?? '', async (_host, text) =>
+      on(first, text),
+    );
+    const firing = async () => (await ask('ALERTS{alertname="ObjectDiskFailed",alertstate="firing"}')).length;
+    expect(await firing()).toBe(0);
+    await on(last, 'umount -l /srv/node/bay-2');
+    try {
+      await until('the alert fires', 300, async () => (await firing()) === 1);
+    } finally {
+      await hastack('apply', '--yes', '--lab', SPEC);
+    }
+    await until('the alert ends', 300, async () => (await firing()) === 0);
   });
 
   it('adds a disk and drains one with no failed read', async () => {
