@@ -67,7 +67,8 @@ async function cloudUser(run: Run, options: UserOptions, { guests, died }: Parts
   const settings = settingsOf(run, options);
   const tools = toolsOf(run, guests);
   const hasSwift = settings.services.has('swift');
-  const cleaning = { client: tools.client, clock, admin: settings.admin, hasSwift, deadlineMs: SWEEP_MS };
+  const hasAodh = settings.services.has('aodh');
+  const cleaning = { client: tools.client, clock, admin: settings.admin, hasSwift, hasAodh, deadlineMs: SWEEP_MS };
   if (died !== undefined) emit({ event: 'note', message: `removing what the run ${died} has left in the cloud` });
   const before = await removeLeftovers({ ...cleaning, died, all: options.clean, signal });
   tell(before, emit);

@@ -21,13 +21,19 @@ const CLUSTER_PACKAGES = [
   'ovn-',
   'etcd-',
   'memcached',
-  ...OPENSTACK_SERVICES.map(({ packages }) => packages),
+  ...OPENSTACK_SERVICES.filter(({ addOn }) => addOn !== true).map(({ packages }) => packages),
   'libvirt-',
   'qemu-',
 ];
 
 export function updateGuards(cluster: Cluster): readonly Resource[] {
-  const guarded = [...CLUSTER_PACKAGES, ...(hasSwift(cluster) ? ['swift', 'python3-swift$'] : [])];
+  const addOns = OPENSTACK_SERVICES.filter(({ name, addOn }) => addOn === true && name in cluster.services);
+  const guarded = [
+    ...CLUSTER_PACKAGES,
+    ...(hasSwift(cluster) ? ['swift', 'python3-swift$'] : []),
+    ...('valkey' in cluster.services ? ['valkey-'] : []),
+    ...addOns.flatMap(({ name, packages }) => [packages, `python3-${name}$`]),
+  ];
   return [
     file({
       path: '/etc/apt/apt.conf.d/60hastack-cluster-packages',

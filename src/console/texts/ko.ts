@@ -1,5 +1,6 @@
 // The console in Korean.
 import { KO_DESKTOPS } from './desktops.ts';
+import { KO_USAGE } from './usage.ts';
 import type { Texts } from './en.ts';
 import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS, KO_EVACUATION } from './ko-names.ts';
 
@@ -24,6 +25,7 @@ export const KO: Texts = {
   capabilities: KO_CAPABILITIES,
   components: KO_COMPONENTS,
   desktops: KO_DESKTOPS,
+  usage: KO_USAGE,
   drills: KO_DRILLS,
   evacuation: KO_EVACUATION,
 

@@ -62,6 +62,7 @@ import rollingReboot from './rolling-reboot.ts';
 import serverLost from './server-lost.ts';
 import storageHostOff from './storage-host-off.ts';
 import twoControllersOff from './two-controllers-off.ts';
+import valkeyPrimaryOff from './valkey-primary-off.ts';
 import vipClaimed from './vip-claimed.ts';
 import vipDeleted from './vip-deleted.ts';
 import vipHolderOff from './vip-holder-off.ts';
@@ -131,6 +132,7 @@ export const DRILLS = [
   serverLost,
   storageHostOff,
   twoControllersOff,
+  valkeyPrimaryOff,
   vipClaimed,
   vipDeleted,
   vipHolderOff,
@@ -201,6 +203,7 @@ export type DrillId =
   | 'server-lost'
   | 'storage-host-off'
   | 'two-controllers-off'
+  | 'valkey-primary-off'
   | 'vip-claimed'
   | 'vip-deleted'
   | 'vip-holder-off'

@@ -22,6 +22,9 @@ const NEEDS: Readonly<Record<string, readonly NetworkUse[]>> = {
   qdevice: ['internal'],
   exporters: ['internal'],
   swift: ['internal'],
+  valkey: ['internal'],
+  gnocchi: ['internal'],
+  aodh: ['internal'],
 };
 
 /** Without a network of their own copies go where replication goes. */

@@ -45,6 +45,7 @@ import quorumMembership from './quorum-membership.ts';
 import reserveRoom from './reserve-room.ts';
 import roleWithoutEffect from './role-without-effect.ts';
 import routerIdCollision from './router-id-collision.ts';
+import serviceNeeds from './service-needs.ts';
 import serviceWithoutHosts from './service-without-hosts.ts';
 import shareOutsideNetwork from './share-outside-network.ts';
 import sharedInterface from './shared-interface.ts';
@@ -110,6 +111,7 @@ export const SPEC_RULES = [
   reserveRoom,
   roleWithoutEffect,
   routerIdCollision,
+  serviceNeeds,
   serviceWithoutHosts,
   shareOutsideNetwork,
   sharedInterface,
@@ -176,6 +178,7 @@ export type SpecRuleFile =
   | 'reserve-room'
   | 'role-without-effect'
   | 'router-id-collision'
+  | 'service-needs'
   | 'service-without-hosts'
   | 'share-outside-network'
   | 'shared-interface'

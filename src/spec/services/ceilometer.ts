@@ -1,8 +1,17 @@
-// Measures what users take.
+// Measures instances, and records the usage of projects.
 import { service } from './service.ts';
 
 export default service({
   title: 'Ceilometer (metering)',
-  planned: true,
-  files: ['ceilometer.conf', 'polling.yaml', 'pipeline.yaml'],
+  openstack: { packages: 'ceilometer-', directory: 'ceilometer', localDatabase: true, addOn: true },
+  files: [
+    'ceilometer.conf',
+    'polling.yaml',
+    'pipeline.yaml',
+    'ceilometer-agent-notification.service',
+    'ceilometer-agent-compute.service',
+  ],
+  overrideLimit: 'hastack writes polling.yaml and pipeline.yaml whole, to match the archive policies; remove the override.',
+  brings: ['gnocchi'],
+  needs: ['gnocchi', 'nova', 'rabbitmq'],
 });

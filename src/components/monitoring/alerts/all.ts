@@ -11,9 +11,10 @@ import { itself } from './itself.ts';
 import { messaging } from './messaging.ts';
 import { mirror } from './mirror.ts';
 import { pacemaker } from './pacemaker.ts';
+import { telemetry } from './telemetry.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
-  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, desktops, care, itself].flatMap((alerts) =>
+  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, desktops, telemetry, care, itself].flatMap((alerts) =>
     alerts(ctx),
   );
 }
