@@ -38,6 +38,10 @@ const SWIFT = sampleCluster({
   services: { ...sampleCluster().services, swift: { hosts: CONTROLLERS, devices: ['/dev/sdb', '/srv/objects'] } },
 });
 
+const TELEMETRY = cloudCluster({
+  services: { ...cloudCluster().services, galera: { hosts: CONTROLLERS }, valkey: {}, gnocchi: {}, ceilometer: {}, aodh: {} },
+});
+
 const CASES = [
   { name: 'ctl1', host: 'ctl1', folder: '', cluster: identity, wanted: () => true },
   // What a cloud has beyond an identity service, and what its endpoints make of the balancer.
@@ -47,6 +51,8 @@ const CASES = [
   { name: 'ctl1 with Neutron agents', host: 'ctl1', folder: 'ovs/ctl1/', cluster: AGENTS, wanted: ofNeutron },
   { name: 'cmp1 with Neutron agents', host: 'cmp1', folder: 'ovs/cmp1/', cluster: AGENTS, wanted: ofNeutron },
   { name: 'ctl1 with Swift', host: 'ctl1', folder: 'swift/', cluster: SWIFT, wanted: ofSwift },
+  { name: 'ctl1 with telemetry', host: 'ctl1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
+  { name: 'cmp1 with telemetry', host: 'cmp1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
 ];
 
 function ofNeutron(component: string): boolean {
@@ -56,6 +62,11 @@ function ofNeutron(component: string): boolean {
 /** The files of swift-rings are its programs, copied as they are. */
 function ofSwift(component: string): boolean {
   return isNew(component) && component !== 'swift-rings';
+}
+
+/** Without the programs, which are copied as they are. */
+function ofTelemetry(component: string, path: string): boolean {
+  return /^(?:valkey|gnocchi|ceilometer|aodh|usage)/.test(component) && path.startsWith('/etc/');
 }
 
 function ofMonitoring(component: string): boolean {
@@ -82,7 +93,7 @@ describe.each(CASES)('rendered files of $name', ({ host, folder, cluster, wanted
 
   it('are the golden ones', async () => {
     for (const { component, desired } of files) {
-      if (desired.type !== 'file' || desired.secret || !wanted(component)) continue;
+      if (desired.type !== 'file' || desired.secret || !wanted(component, desired.path)) continue;
       await expect(desired.content).toMatchFileSnapshot(`./__golden__/${folder}${component}${desired.path}`);
     }
   });

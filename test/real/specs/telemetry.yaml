@@ -18,10 +18,11 @@ hosts:
   cmp2: { roles: [compute], domains: { rack: r2 }, addresses: { management: 10.79.1.22, data: 10.79.10.22 } }
 services:
   horizon: false
-  # On one host, to save memory: the test powers that one off only in its last steps, which do not need them.
+  # On one host, to save memory: the test never powers that one off.
   glance: { hosts: [tm1] }
   placement: { hosts: [tm1] }
   nova: { hosts: [tm1] }
   neutron: { hosts: [tm1] }
   heat: { hosts: [tm1] }
+  monitoring: { hosts: [tm1] }
   aodh: true

@@ -83,6 +83,15 @@ export const OBJECTS: readonly TenantObject[] = [
     fields: ['stack_name', 'stack_status'],
     contents: async ({ client }) => client.json('volume show stack-data -c id -c status'),
   },
+  {
+    name: 'alarm',
+    kind: 'alarm',
+    services: ['aodh'],
+    create: async ({ client }) => ({
+      id: (await client.json('alarm create --name alarm --type event --event-type compute.instance.power_off.end'))['alarm_id'],
+    }),
+    fields: ['name', 'enabled', 'event_type'],
+  },
   { name: 'home', kind: 'network', create: 'network create home', fields: ['name', 'status', 'subnets'] },
   {
     name: 'subnet',
