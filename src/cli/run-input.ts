@@ -128,7 +128,8 @@ async function filesFor({ withoutFiles }: Request, cluster: Cluster, world: Worl
 }
 
 function courseNamesOf({ cloudFiles }: LoadedSpec): CourseNames {
-  const names = (kind: keyof CourseNames): readonly string[] => cloudFiles.flatMap(({ spec }) => Object.keys(spec[kind] ?? {}));
+  const names = (kind: keyof CourseNames): readonly string[] =>
+    cloudFiles.flatMap(({ spec }) => Object.keys(spec[kind] ?? {}));
   return { courses: names('courses'), projects: names('projects') };
 }
 

@@ -10,7 +10,13 @@ const MARCH = { from: at('2027-03-01'), to: at('2027-04-01') };
 
 function reportOf(names: readonly string[], changes: Partial<Ledger> = {}) {
   const sums = [7200, 3600 * 1024, 36_000, 0];
-  const projects = names.map((name, index) => ({ id: `p${index}`, name, domain: 'Default', managed: name !== 'algo-own', sums }));
+  const projects = names.map((name, index) => ({
+    id: `p${index}`,
+    name,
+    domain: 'Default',
+    managed: name !== 'algo-own',
+    sums,
+  }));
   const ledger = { firstLook: 0, lastLook: NOW / 1000, gaps: [], projects, days: [], ...changes };
   return usageReport(ledger, MARCH, { courses: ['algo', 'algo-2'], projects: ['algo-staff'] });
 }

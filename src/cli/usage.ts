@@ -67,7 +67,10 @@ function secondsOf(flag: 'from' | 'to', text: string): number {
   const ms = Date.parse(text);
   // Date.parse takes 30 February for a day in March.
   if (day === '' || Number.isNaN(ms) || new Date(day).toISOString().slice(0, 10) !== day)
-    throw mistake(`--${flag} \`${text}\` is not a day`, 'Write 2027-03-01, or a moment with its zone: 2027-03-01T08:00+09:00.');
+    throw mistake(
+      `--${flag} \`${text}\` is not a day`,
+      'Write 2027-03-01, or a moment with its zone: 2027-03-01T08:00+09:00.',
+    );
   return Math.floor(ms / 1000) + (flag === 'to' && time === undefined ? DAY : 0);
 }
 

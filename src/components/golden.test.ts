@@ -39,7 +39,14 @@ const SWIFT = sampleCluster({
 });
 
 const TELEMETRY = cloudCluster({
-  services: { ...cloudCluster().services, galera: { hosts: CONTROLLERS }, valkey: {}, gnocchi: {}, ceilometer: {}, aodh: {} },
+  services: {
+    ...cloudCluster().services,
+    galera: { hosts: CONTROLLERS },
+    valkey: {},
+    gnocchi: {},
+    ceilometer: {},
+    aodh: {},
+  },
 });
 
 const CASES = [

@@ -6,8 +6,10 @@ import type { Hours, UsageGap, UsageReport } from '../model/usage.ts';
 const HEADINGS = ['vCPU h', 'memory GiB h', 'disk GiB h', 'volume GiB h'];
 
 const GAPS: Readonly<Record<UsageGap['reason'], string>> = {
-  'before-recording': 'before recording began; estimated from the last known sizes, without purged instances and volumes',
-  'not-recorded': 'not recorded; creations and deletions are counted, but resizes and shelving may be missed or misdated',
+  'before-recording':
+    'before recording began; estimated from the last known sizes, without purged instances and volumes',
+  'not-recorded':
+    'not recorded; creations and deletions are counted, but resizes and shelving may be missed or misdated',
 };
 
 export function usageText(report: UsageReport): string {

@@ -24,7 +24,9 @@ export async function recentUsage(input: RunInput): Promise<Usage> {
 export function chartOf({ from, days, courses, projects, gaps }: UsageReport): Usage {
   const users = [
     ...courses.map((course) => ({ ...course, id: `course ${course.name}`, isCourse: true })),
-    ...projects.flatMap((each) => (each.course === null ? { ...each, name: each.name ?? each.id, isCourse: false } : [])),
+    ...projects.flatMap((each) =>
+      each.course === null ? { ...each, name: each.name ?? each.id, isCourse: false } : [],
+    ),
   ];
   return {
     state: 'known',

@@ -32,7 +32,9 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
   const wanted = wantedServices(spec, preset);
   const isDeployed = (name: ServiceName): boolean => wanted.includes(name) && isDeployable(name) && !waits(name);
   const lacksOne = (name: ServiceName): boolean =>
-    SERVICE_NAMES.some((other) => SERVICES[name].needs?.includes(other) === true && (!isDeployed(other) || lacksOne(other)));
+    SERVICE_NAMES.some(
+      (other) => SERVICES[name].needs?.includes(other) === true && (!isDeployed(other) || lacksOne(other)),
+    );
   const placed = wanted
     .filter((name) => !lacksOne(name) && (planned === true || isDeployed(name)))
     .map((name): readonly [string, ServiceOptions] => {
@@ -87,7 +89,9 @@ function wantedServices(spec: ClusterSpec, preset: Preset): readonly ServiceName
   const isWanted = (name: ServiceName): boolean => {
     const asked = own(spec.services, name);
     if (asked !== undefined) return asked !== false;
-    return inPreset.has(name) || SERVICE_NAMES.some((by) => SERVICES[by].brings?.includes(name) === true && isWanted(by));
+    return (
+      inPreset.has(name) || SERVICE_NAMES.some((by) => SERVICES[by].brings?.includes(name) === true && isWanted(by))
+    );
   };
   return SERVICE_NAMES.filter((name) => !isOnEveryHost(name) && isWanted(name));
 }

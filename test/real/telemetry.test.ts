@@ -100,7 +100,11 @@ describe.skipIf(TWINS === undefined)('telemetry', { timeout: 45 * MINUTES }, () 
         say(`a new measure was aggregated ${(Date.now() - cut) / 1000} s after the power cut`);
         const path = `/v1/resource/instance/${instance.id}/metric/cpu/measures?granularity=60`;
         const newest = async () => (await cloud.admin.request<[string][]>('metric', { path })).at(-1)?.[0] ?? '';
-        await soon("Ceilometer's next sample", async () => expect(Date.parse(await newest())).toBeGreaterThan(cut), 5 * MINUTES);
+        await soon(
+          "Ceilometer's next sample",
+          async () => expect(Date.parse(await newest())).toBeGreaterThan(cut),
+          5 * MINUTES,
+        );
       } finally {
         await power(lab, LOST, 'on');
       }

@@ -31,7 +31,10 @@ export function monitoredCluster(): Cluster {
 
 /** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops or Valkey. */
 function withMirror(cluster: Cluster): Cluster {
-  return { ...cluster, services: { ...cluster.services, drbd: PAIR, mariadb: PAIR, desktops: CONTROLLERS, valkey: CONTROLLERS } };
+  return {
+    ...cluster,
+    services: { ...cluster.services, drbd: PAIR, mariadb: PAIR, desktops: CONTROLLERS, valkey: CONTROLLERS },
+  };
 }
 
 export function monitoredContext(cluster = withAcme(withMirror(monitoredCluster()))): ClusterContext {

@@ -76,7 +76,11 @@ export default component({
     apiRule(
       { cluster },
       { id: NAME, title: 'Aodh API', endpoint },
-      { vip: vipOf(NAME, 'public'), requires: ['keystone', 'database', 'gnocchi', NOTIFIER], capabilities: ['metering'] },
+      {
+        vip: vipOf(NAME, 'public'),
+        requires: ['keystone', 'database', 'gnocchi', NOTIFIER],
+        capabilities: ['metering'],
+      },
     ),
     queueRule({ id: NOTIFIER, title: 'Aodh evaluator and notifier' }, { requires: ['messaging'] }),
   ],
@@ -107,5 +111,9 @@ function hostResources(ctx: HostContext): readonly Resource[] {
 function databaseSchema(): Resource {
   const log = '/var/log/aodh/aodh-dbsync.log';
   const command = `runuser -u ${NAME} -- aodh-dbsync --log-file=${log}`;
-  return schema({ name: NAME, package: 'aodh-common', databases: [{ database: NAME, command, firstRows: 'alarm', log }] });
+  return schema({
+    name: NAME,
+    package: 'aodh-common',
+    databases: [{ database: NAME, command, firstRows: 'alarm', log }],
+  });
 }

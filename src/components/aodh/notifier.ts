@@ -71,12 +71,10 @@ function ruleset(ctx: HostContext): string {
   ];
   const rules: readonly NftRule[] = [
     ...(['udp', 'tcp'] as const).map((protocol): NftRule => ({ match: { protocol, ports: [53] }, verdict: 'accept' })),
-    ...[...brokers, ...apis].map(
-      ({ address, port }): NftRule => ({
-        match: { destination: [address], protocol: 'tcp', ports: [port] },
-        verdict: 'accept',
-      }),
-    ),
+    ...[...brokers, ...apis].map(({ address, port }): NftRule => ({
+      match: { destination: [address], protocol: 'tcp', ports: [port] },
+      verdict: 'accept',
+    })),
     { match: { outputInterface: 'lo' }, counter: true, verdict: 'drop' },
     ...closed.map((each): NftRule => ({ match: { destination: [each] }, counter: true, verdict: 'drop' })),
   ];

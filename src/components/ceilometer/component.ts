@@ -22,7 +22,14 @@ export default component({
   when: isMetered,
   packages: [AGENT, 'python3-gnocchiclient'],
   units: [`${AGENT}.service`],
-  ...accounts({ name: NAME, keystoneUser: TELEMETRY_USERS.ceilometer, databases: [], pools: () => 0, messaging: true, vhost: VHOST }),
+  ...accounts({
+    name: NAME,
+    keystoneUser: TELEMETRY_USERS.ceilometer,
+    databases: [],
+    pools: () => 0,
+    messaging: true,
+    vhost: VHOST,
+  }),
   steps: [
     { on: 'each', resources: hostResources },
     { on: 'one', resources: () => [resourceTypes()] },

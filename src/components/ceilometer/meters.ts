@@ -35,7 +35,9 @@ export const POLLING = {
 const GNOCCHI = `gnocchi://?resources_definition_file=${RESOURCES_FILE}&timeout=30`;
 
 export const PIPELINE = {
-  sources: [{ name: 'meters', meters: [...POLLING.sources.flatMap(({ meters }) => meters), ...SIZES], sinks: ['gnocchi'] }],
+  sources: [
+    { name: 'meters', meters: [...POLLING.sources.flatMap(({ meters }) => meters), ...SIZES], sinks: ['gnocchi'] },
+  ],
   sinks: [{ name: 'gnocchi', publishers: [GNOCCHI] }],
 };
 

@@ -2,6 +2,7 @@
 // Manual: https://gnocchi.osci.io/operating.html
 import admin from '#programs/gnocchi/admin.py';
 import type { ConfigTree } from '../../formats/config-tree.ts';
+import { managedHeader } from '../../formats/managed-header.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
@@ -82,7 +83,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       secrets: [VALKEY_SECRET, ...account.secrets.map(({ name }) => name)].map((name) => ctx.secret(name)),
       notifies: [`unit:${API}`, `unit:${METRICD}`],
     }),
-    file({ path: POLICY_FILE, content: `${JSON.stringify(POLICY, undefined, 2)}\n`, notifies: [`unit:${API}`] }),
+    file({ path: POLICY_FILE, content: `${managedHeader('#')}${POLICY}`, notifies: [`unit:${API}`] }),
     configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
     file({ path: ADMIN_PROGRAM, content: admin, mode: '0755' }),
     ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),

@@ -15,7 +15,7 @@ export const NAME = 'gnocchi';
 export const API = 'gnocchi-api';
 export const METRICD = 'gnocchi-metricd';
 export const ADMIN_PROGRAM = '/usr/local/lib/hastack/gnocchi-admin';
-export const POLICY_FILE = '/etc/gnocchi/hastack-policy.json';
+export const POLICY_FILE = '/etc/gnocchi/hastack-policy.yaml';
 
 /** Seconds between two passes of metricd over all incoming measures. */
 export const PROCESSING_DELAY = 3;
@@ -24,7 +24,7 @@ export const LOCK_TIMEOUT = 10;
 const THREADS = 8;
 
 /** Gnocchi has no quotas, and all projects share Valkey's memory: users read their measures, and add none. */
-export const POLICY = { 'create metric': 'role:admin', 'create resource': 'role:admin' };
+export const POLICY = 'create metric: role:admin\ncreate resource: role:admin\n';
 
 export const endpoint: EndpointContribution = {
   name: NAME,
@@ -53,7 +53,7 @@ export function gnocchiConf(ctx: HostContext): ConfigTree {
       coordination_url: clientUrl(ctx, { db: 2, timeout: LOCK_TIMEOUT, membership_timeout: 600 }),
       parallel_operations: 2,
     },
-    api: { auth_mode: 'keystone' },
+    api: { auth_mode: 'keystone', ...MIDDLEWARE },
     indexer: { url: databaseUrl(ctx, NAME) },
     database: pool,
     storage: { driver: 'redis', redis_url: clientUrl(ctx, { db: 0 }) },
@@ -69,7 +69,6 @@ export function gnocchiConf(ctx: HostContext): ConfigTree {
       processing_replicas: 1000,
     },
     keystone_authtoken: authtokenSection(ctx, TELEMETRY_USERS.gnocchi, 'metric'),
-    oslo_middleware: MIDDLEWARE,
     oslo_policy: { policy_file: POLICY_FILE },
   };
 }

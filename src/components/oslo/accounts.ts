@@ -22,7 +22,14 @@ export type Accounts = Pick<Component, 'databases' | 'serviceUsers' | 'messageUs
   readonly secrets: readonly SecretContribution[];
 };
 
-export function accounts({ name, databases, pools, messaging, vhost = name, keystoneUser = name }: AccountsOptions): Accounts {
+export function accounts({
+  name,
+  databases,
+  pools,
+  messaging,
+  vhost = name,
+  keystoneUser = name,
+}: AccountsOptions): Accounts {
   const [user, database, queue] = [`${name}/keystone`, `${name}/database`, `${name}/messaging`];
   return {
     databases: (cluster): readonly DatabaseContribution[] =>
@@ -30,7 +37,10 @@ export function accounts({ name, databases, pools, messaging, vhost = name, keys
     // `admin` because calls to other services (ports of any project, hosts of an instance) still ask for it in 2025.1.
     serviceUsers: [{ name: keystoneUser, secret: user, roles: ['admin', SERVICE_ROLE] }],
     messageUsers: messaging ? [{ user: name, vhost, secret: queue }] : [],
-    secrets: [user, ...(databases.length > 0 ? [database] : []), ...(messaging ? [queue] : [])].map((secret) => ({ name: secret, kind: 'password' })),
+    secrets: [user, ...(databases.length > 0 ? [database] : []), ...(messaging ? [queue] : [])].map((secret) => ({
+      name: secret,
+      kind: 'password',
+    })),
   };
 }
 

@@ -43,7 +43,11 @@ export function clientGroup(ctx: ClusterContext, client: Client): MemberGroup {
 }
 
 export function clientHealth(client: Client): HealthCheck {
-  return { name: `${client.title} is connected to ${client.peer.name}`, script: askScript(client), restarts: client.unit };
+  return {
+    name: `${client.title} is connected to ${client.peer.name}`,
+    script: askScript(client),
+    restarts: client.unit,
+  };
 }
 
 function askScript({ unit: name, peer }: Client): string {

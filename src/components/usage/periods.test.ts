@@ -27,14 +27,20 @@ print(json.dumps({'total': projects.get('p', [0])[0], 'days': [sums[0] for sums 
 /** vCPU-seconds of an instance that was created at 1000. */
 function used(looks: readonly Look[], start = 0, end = 5000): { readonly total: number; readonly days: number[] } {
   const input = JSON.stringify([looks, start, end]);
-  return JSON.parse(execFileSync('python3', ['-B', '-c', DRIVER], { cwd: import.meta.dirname, input, encoding: 'utf8' }));
+  return JSON.parse(
+    execFileSync('python3', ['-B', '-c', DRIVER], { cwd: import.meta.dirname, input, encoding: 'utf8' }),
+  );
 }
 
 describe('an instance counts', () => {
   it.each<[string, readonly Look[], number]>([
     ['from its creation, across a rebuild', [{ at: 1020 }, { at: 2000, launched: 1990 }], 4000],
     ['with each flavor for its time', [{ at: 1980 }, { at: 2010, vcpus: 4, launched: 2000, updated: 2005 }], 13_000],
-    ['from the update, while a resize has not launched it', [{ at: 1980 }, { at: 2010, vcpus: 4, updated: 2000 }], 13_000],
+    [
+      'from the update, while a resize has not launched it',
+      [{ at: 1980 }, { at: 2010, vcpus: 4, updated: 2000 }],
+      13_000,
+    ],
     [
       'but not while it is offloaded',
       [
@@ -45,10 +51,29 @@ describe('an instance counts', () => {
       ],
       3000,
     ],
-    ['until it is offloaded, if deleted then', [{ at: 1980 }, { at: 2010, offloaded: true, updated: 2000 }, { at: 3010, deleted: 3000 }], 1000],
-    ['once, if it lived between two looks', [{ at: 1030, deleted: 1020 }, { at: 1060, deleted: 1020 }], 20],
-    ['with both flavors, if resized and deleted in a gap', [{ at: 1020 }, { at: 4000, vcpus: 2, launched: 2000, deleted: 3000 }], 3000],
-    ['never twice when the clock goes back', [{ at: 1980 }, { at: 2010, vcpus: 2, launched: 2000 }, { at: 1500 }], 4000],
+    [
+      'until it is offloaded, if deleted then',
+      [{ at: 1980 }, { at: 2010, offloaded: true, updated: 2000 }, { at: 3010, deleted: 3000 }],
+      1000,
+    ],
+    [
+      'once, if it lived between two looks',
+      [
+        { at: 1030, deleted: 1020 },
+        { at: 1060, deleted: 1020 },
+      ],
+      20,
+    ],
+    [
+      'with both flavors, if resized and deleted in a gap',
+      [{ at: 1020 }, { at: 4000, vcpus: 2, launched: 2000, deleted: 3000 }],
+      3000,
+    ],
+    [
+      'never twice when the clock goes back',
+      [{ at: 1980 }, { at: 2010, vcpus: 2, launched: 2000 }, { at: 1500 }],
+      4000,
+    ],
   ])('%s', (_name, looks, seconds) => {
     expect(used(looks).total).toBe(seconds);
   });

@@ -1,4 +1,4 @@
-"""Keeps the usage ledger in the database hastack_usage. Reads Nova's, Cinder's and Keystone's tables, never writes them.
+"""Keeps the usage ledger in the database hastack_usage. Only reads the tables of Nova, Cinder and Keystone.
 
 setup            creates the database and its tables
 record           looks once

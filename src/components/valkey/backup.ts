@@ -36,7 +36,11 @@ export function valkeyBackup(ctx: ClusterContext): Backup {
       stage: (target) => stageFileProgram(stagePath(target, STAGED), target),
       replace: (target) => [
         ...hosts.map((host) => ({ host, does: 'stop Valkey and Sentinel', script: { text: STOP, timeout: 120 } })),
-        { host: target.host, does: 'put the restored measures in place', script: { text: exchange(target), timeout: 600 } },
+        {
+          host: target.host,
+          does: 'put the restored measures in place',
+          script: { text: exchange(target), timeout: 600 },
+        },
         ...formSteps(ctx, target.host),
       ],
       finish: () => [],

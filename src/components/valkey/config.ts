@@ -23,7 +23,7 @@ export const DOWN_AFTER_OPTION = `sentinel down-after-milliseconds ${GROUP}`;
 /** After a split vote, the sentinels wait twice as long before the next one. */
 export const FAILOVER_TIMEOUT_MS = 5000;
 /** Seconds that a client waits for a silent member. */
-export const CLIENT_TIMEOUT = 3;
+export const CLIENT_TIMEOUT = 2;
 
 export function valkeyConf(ctx: HostContext): ConfigTree {
   return {
@@ -112,6 +112,8 @@ export function clientUrl(ctx: HostContext, options: Readonly<Record<string, num
     // Gnocchi 4.6 checks sentinels against the system's trust store instead, which has this CA too.
     ssl_ca_certs: CA_FILE,
     socket_timeout: CLIENT_TIMEOUT,
+    // Every idle connection to a lost primary times out once, whenever it is next used.
+    retry_on_timeout: true,
     ...options,
   }).map(([name, value]) => `${name}=${value}`);
   const all = [...query, ...fallbacks.map((address) => `sentinel_fallback=${address}`)];

@@ -17,9 +17,9 @@ fail() { echo "$*" >&2; exit 1; }
 
 # ask ADDRESS PORT COMMAND...
 ask() {
-  address=$1 port=$2
+  address=$1 number=$2
   shift 2
-  timeout 3 valkey-cli --tls --cacert "$CA_FILE" -h "$address" -p "$port" --raw "$@" </dev/null 2>/dev/null | tr -d '\r'
+  timeout 3 valkey-cli --tls --cacert "$CA_FILE" -h "$address" -p "$number" --raw "$@" </dev/null 2>/dev/null | tr -d '\r'
 }
 
 # field NAME: of the answer to INFO on standard input.

@@ -11,7 +11,9 @@ const hours = {
 };
 
 export const Usage = z.object({
-  state: z.enum(['known', 'not-kept', 'silent']).describe('not-kept: no Ceilometer. silent: the ledger cannot be read.'),
+  state: z
+    .enum(['known', 'not-kept', 'silent'])
+    .describe('not-kept: no Ceilometer. silent: the ledger cannot be read.'),
   why: z.string().nullable().describe('Why it cannot'),
   days: z.array(z.object({ day: z.string(), ...hours })).describe('Every UTC day, the last one so far'),
   largest: z

@@ -19,9 +19,19 @@ export function usageSection(usage: Usage | undefined, texts: Texts): Child {
     'details',
     { key: 'usage', class: 'card usage' },
     h('summary', {}, say.title(usage.days.length)),
-    h('div', { class: 'lines' }, USAGE_FIGURES.map((figure) => chart(usage, figure, texts))),
+    h(
+      'div',
+      { class: 'lines' },
+      USAGE_FIGURES.map((figure) => chart(usage, figure, texts)),
+    ),
     usage.largest.length > 0 && largest(usage, texts),
-    h('p', { class: 'small soft' }, estimated > 0 && `${say.gaps(estimated)} `, `${say.more} `, h('code', {}, 'hastack usage')),
+    h(
+      'p',
+      { class: 'small soft' },
+      estimated > 0 && `${say.gaps(estimated)} `,
+      `${say.more} `,
+      h('code', {}, 'hastack usage'),
+    ),
   );
 }
 
@@ -38,7 +48,11 @@ function chart(usage: Usage, figure: UsageFigure, texts: Texts): Element {
   const bars = usage.days.map(({ day, [figure]: value }, index) => {
     const height = most === 0 ? 0 : (HEIGHT * value) / most;
     const place = { x: index * 10 + 1, y: (HEIGHT - height).toFixed(1), width: 8, height: height.toFixed(1) };
-    return h('rect', { ...place, class: hasGap(usage, day) && 'gap' }, h('title', {}, `${day}: ${shown(value, texts)}`));
+    return h(
+      'rect',
+      { ...place, class: hasGap(usage, day) && 'gap' },
+      h('title', {}, `${day}: ${shown(value, texts)}`),
+    );
   });
   return h(
     'figure',

@@ -87,7 +87,12 @@ export const ALARMS: Kind = {
   name: 'alarm',
   service: 'alarming',
   list: async ({ session, signal }) =>
-    (await session.request<readonly { readonly alarm_id: string; readonly name: string }[]>('alarming', { path: '/v2/alarms', signal }))
+    (
+      await session.request<readonly { readonly alarm_id: string; readonly name: string }[]>('alarming', {
+        path: '/v2/alarms',
+        signal,
+      })
+    )
       .filter(({ name }) => runOfName(name) !== undefined)
       .map(({ alarm_id: id, name }) => ({ id, name })),
   remove: async (where, item) => removeOwned(where.session, targetIn(where, 'alarm', item)),

@@ -148,7 +148,9 @@ describe('what is not there', () => {
     const cloud = await cloudWith({ computeHosts: ['cmp1'] });
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toEqual([]);
-    expect(report.skipped).toEqual(NOT_FAKED.toSpliced(1, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }));
+    expect(report.skipped).toEqual(
+      NOT_FAKED.toSpliced(1, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }),
+    );
     expect(report.steps.find(({ name }) => name === 'between-instances')?.detail).toContain('both on cmp1');
   });
 });

@@ -4,7 +4,16 @@ import type { FoundHost, Said } from './found.ts';
 import type { Placed } from './kolla-hosts.ts';
 import { DVR_SWITCHES } from './kolla-networks.ts';
 import type { Settings } from './kolla-settings.ts';
-import { BACKENDS, NO_BACKEND, TELEMETRY, VIRT_TYPES, certificateEntry, entry, mapping, neutronEntries } from './services.ts';
+import {
+  BACKENDS,
+  NO_BACKEND,
+  TELEMETRY,
+  VIRT_TYPES,
+  certificateEntry,
+  entry,
+  mapping,
+  neutronEntries,
+} from './services.ts';
 
 export function servicesOf(settings: Settings, hosts: readonly FoundHost[]): readonly Said[] {
   const core = settings.isOn('enable_openstack_core', true);

@@ -9,7 +9,8 @@ import { providersOf, tunnelsOf } from './packstack-networks.ts';
 import {
   BACKENDS,
   NEW_CEPH,
-  NO_BACKEND, TELEMETRY,
+  NO_BACKEND,
+  TELEMETRY,
   VIRT_TYPES,
   cephServices,
   certificateEntry,

@@ -11,7 +11,8 @@ export default service({
     'ceilometer-agent-notification.service',
     'ceilometer-agent-compute.service',
   ],
-  overrideLimit: 'hastack writes polling.yaml and pipeline.yaml whole, to match the archive policies; remove the override.',
+  overrideLimit:
+    'hastack writes polling.yaml and pipeline.yaml whole, to match the archive policies; remove the override.',
   brings: ['gnocchi'],
   needs: ['gnocchi', 'nova', 'rabbitmq'],
 });

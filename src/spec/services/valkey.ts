@@ -13,7 +13,9 @@ export default service({
       .min(64)
       .max(1_048_576)
       .optional()
-      .describe(`MiB of data that each member may hold; ${VALKEY_MEMORY} unless given. When full, it refuses new measures.`)
+      .describe(
+        `MiB of data that each member may hold; ${VALKEY_MEMORY} unless given. When full, it refuses new measures.`,
+      )
       .meta({ title: 'a number of MiB from 64', examples: ['4096'] }),
   },
   profiles: [{ for: 'twin', set: { memory: 128 }, why: LITTLE_MEMORY }],

@@ -40,7 +40,9 @@ export async function autoscalingStack(member: Session, template: string, parame
       'compute',
       { path: '/servers/detail' },
     );
-    return servers.filter(({ status, metadata }) => status === 'ACTIVE' && metadata['metering.server_group'] === stack.id).length;
+    return servers.filter(
+      ({ status, metadata }) => status === 'ACTIVE' && metadata['metering.server_group'] === stack.id,
+    ).length;
   };
   return {
     active,

@@ -65,7 +65,10 @@ export async function meteredInstance(cloud: Cloud, directory: string) {
       await until('it is deleted', 300, async () => show().then(() => false, isGone));
       marks.push({ at: Date.now() });
       const hours = (of: 'vcpus' | 'ram' | 'disk'): number =>
-        marks.reduce((sum, { at, size }, index) => sum + (size ? SIZES[size][of] * ((marks[index + 1]?.at ?? at) - at) : 0), 0) / 3_600_000;
+        marks.reduce(
+          (sum, { at, size }, index) => sum + (size ? SIZES[size][of] * ((marks[index + 1]?.at ?? at) - at) : 0),
+          0,
+        ) / 3_600_000;
       return { vcpuHours: hours('vcpus'), memoryGiBHours: hours('ram') / 1024, diskGiBHours: hours('disk') };
     },
     removeProject: async () => {

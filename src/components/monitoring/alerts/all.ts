@@ -14,7 +14,7 @@ import { pacemaker } from './pacemaker.ts';
 import { telemetry } from './telemetry.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
-  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, desktops, telemetry, care, itself].flatMap((alerts) =>
-    alerts(ctx),
+  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, desktops, telemetry, care, itself].flatMap(
+    (alerts) => alerts(ctx),
   );
 }

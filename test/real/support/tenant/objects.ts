@@ -88,7 +88,9 @@ export const OBJECTS: readonly TenantObject[] = [
     kind: 'alarm',
     services: ['aodh'],
     create: async ({ client }) => ({
-      id: (await client.json('alarm create --name alarm --type event --event-type compute.instance.power_off.end'))['alarm_id'],
+      id: (await client.json('alarm create --name alarm --type event --event-type compute.instance.power_off.end'))[
+        'alarm_id'
+      ],
     }),
     fields: ['name', 'enabled', 'event_type'],
   },
