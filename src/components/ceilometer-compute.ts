@@ -6,7 +6,7 @@ import type { Resource } from '../model/resource.ts';
 import { isMetered } from '../model/telemetry.ts';
 import { unit } from '../resources/unit.ts';
 import { COMPUTE_AGENT as AGENT, ceilometerConf, yamlFile } from './ceilometer/config.ts';
-import { POLLING } from './ceilometer/meters.ts';
+import { polling } from './ceilometer/meters.ts';
 import { unitDropIn } from './oslo/daemons.ts';
 import { workerUnit } from './oslo/worker-group.ts';
 
@@ -33,7 +33,7 @@ function resources(ctx: HostContext): readonly Resource[] {
   const command = `/usr/bin/ceilometer-polling --polling-namespaces compute --config-file=${CONF} --log-file=/var/log/ceilometer/${AGENT}.log`;
   return [
     ceilometerConf(ctx, AGENT, CONF),
-    yamlFile('/etc/ceilometer/polling.yaml', POLLING, AGENT),
+    yamlFile('/etc/ceilometer/polling.yaml', polling(ctx), AGENT),
     unitDropIn(ctx, AGENT, { Unit, Service: { ExecStart: ['', command], SupplementaryGroups: 'libvirt', ...Service } }),
     unit(AGENT),
   ];

@@ -21,7 +21,7 @@ export async function recentUsage(input: RunInput): Promise<Usage> {
   }
 }
 
-export function chartOf({ from, days, courses, projects, gaps }: UsageReport): Usage {
+function chartOf({ from, days, courses, projects, gaps }: UsageReport): Usage {
   const users = [
     ...courses.map((course) => ({ ...course, id: `course ${course.name}`, isCourse: true })),
     ...projects.flatMap((each) =>

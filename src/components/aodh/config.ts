@@ -16,7 +16,7 @@ import { NOTIFICATIONS_ONLY, serviceCredentials } from '../shared/telemetry.ts';
 export const NAME = 'aodh';
 export const API = 'aodh-api';
 /** Seconds. */
-export const EVALUATION_INTERVAL = 60;
+const EVALUATION_INTERVAL = 60;
 const THREADS = 8;
 
 export const endpoint: EndpointContribution = {

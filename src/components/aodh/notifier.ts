@@ -13,7 +13,7 @@ import { workerUnit } from '../oslo/worker-group.ts';
 import { balancedVips } from '../shared/vips.ts';
 
 export const NOTIFIER = 'aodh-notifier';
-const RULES = '/etc/aodh/hastack-notifier.nft';
+const RULES = '/etc/hastack/aodh-notifier.nft';
 const PROGRAM = '/usr/local/lib/hastack/aodh-notifier';
 
 const WITH_TIMEOUT = `#!/usr/bin/python3

@@ -12,7 +12,7 @@ import { queueRule } from '../oslo/failure.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { VHOST } from '../shared/telemetry.ts';
 import { NAME, NOTIFICATION_AGENT as AGENT, ceilometerConf, yamlFile } from './config.ts';
-import { PIPELINE, RESOURCES, RESOURCES_FILE, eventPipeline } from './meters.ts';
+import { RESOURCES, RESOURCES_FILE, eventPipeline, pipeline } from './meters.ts';
 
 export default component({
   id: NAME,
@@ -44,7 +44,7 @@ export default component({
 function hostResources(ctx: HostContext): readonly Resource[] {
   return [
     ceilometerConf(ctx, AGENT, '/etc/ceilometer/ceilometer.conf'),
-    yamlFile('/etc/ceilometer/pipeline.yaml', PIPELINE, AGENT),
+    yamlFile('/etc/ceilometer/pipeline.yaml', pipeline(ctx), AGENT),
     yamlFile('/etc/ceilometer/event_pipeline.yaml', eventPipeline('aodh' in ctx.cluster.services), AGENT),
     yamlFile(RESOURCES_FILE, RESOURCES, AGENT),
     ...groupedUnit(ctx, AGENT, workerUnit()),

@@ -1,6 +1,9 @@
 // What is measured, how often, and how long Gnocchi keeps it: Ceilometer's polling, pipelines and resource definitions.
 // The names of the archive policies are permanent: Ceilometer creates a policy once and never updates it.
 // Manual: https://docs.openstack.org/ceilometer/2025.1/admin/telemetry-measurements.html, /telemetry-data-pipelines.html
+import type { ConfigTree } from '../../formats/config-tree.ts';
+import { mergeOverrides } from '../../formats/overrides.ts';
+import type { HostContext } from '../../model/component.ts';
 import { RETENTION_DAYS } from '../../model/telemetry.ts';
 
 export const RESOURCES_FILE = '/etc/ceilometer/hastack-resources.yaml';
@@ -24,22 +27,31 @@ const NETWORK = ['network.incoming.bytes', 'network.outgoing.bytes'];
 /** From Nova's notifications: at every change of an instance, and every hour. */
 const SIZES = ['vcpus', 'memory', 'disk.root.size', 'disk.ephemeral.size'];
 
-export const POLLING = {
-  sources: [
-    { name: 'cpu', interval: 60, meters: ['cpu'] },
-    { name: 'others', interval: 300, meters: ['memory.usage', ...DISK, ...NETWORK] },
-  ],
+const POLLED = {
+  cpu: { interval: 60, meters: ['cpu'] },
+  others: { interval: 300, meters: ['memory.usage', ...DISK, ...NETWORK] },
 };
 
 // 6 s unless given; a batch that times out is dropped.
 const GNOCCHI = `gnocchi://?resources_definition_file=${RESOURCES_FILE}&timeout=30`;
 
-export const PIPELINE = {
-  sources: [
-    { name: 'meters', meters: [...POLLING.sources.flatMap(({ meters }) => meters), ...SIZES], sinks: ['gnocchi'] },
-  ],
-  sinks: [{ name: 'gnocchi', publishers: [GNOCCHI] }],
-};
+type Overridden = Pick<HostContext, 'overrides'>;
+
+/** In `config:`, a section is a source. */
+export function polling(ctx: Overridden): object {
+  return { sources: named(mergeOverrides(POLLED, ctx.overrides('polling.yaml'))) };
+}
+
+/** In `config:`, a section is a sink. Each gets all meters. */
+export function pipeline(ctx: Overridden): object {
+  const sinks = mergeOverrides({ gnocchi: { publishers: [GNOCCHI] } }, ctx.overrides('pipeline.yaml'));
+  const meters = [...Object.values(POLLED).flatMap((source) => source.meters), ...SIZES];
+  return { sources: [{ name: 'meters', meters, sinks: Object.keys(sinks) }], sinks: named(sinks) };
+}
+
+function named(tree: ConfigTree): readonly object[] {
+  return Object.entries(tree).map(([name, options]) => ({ name, ...options }));
+}
 
 /** Gnocchi learns from events when an instance ends; Aodh evaluates event alarms. */
 export function eventPipeline(withAodh: boolean): object {

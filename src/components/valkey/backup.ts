@@ -13,7 +13,7 @@ const STAGED = 'valkey.rdb';
 
 /** Through a file, so that a torn copy is noticed here. */
 const EXPORT = `set -eu
-copy=$(mktemp /var/lib/valkey/backup.XXXXXX)
+copy=$(mktemp /var/lib/hastack/valkey-backup.XXXXXX)
 trap 'rm -f "$copy"' EXIT
 trap 'exit 143' TERM HUP INT PIPE
 said=$(${MEMBER} cli --rdb "$copy" 2>&1 && valkey-check-rdb "$copy" 2>&1) || { echo "$said" >&2; exit 1; }

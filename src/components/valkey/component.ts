@@ -77,7 +77,8 @@ function memberResources(ctx: HostContext): readonly Resource[] {
     configFile(ctx, { ...valkey, path: '/etc/valkey/sentinel.conf', tree: sentinelConf(ctx), notifies: [sentinel] }),
     configFile(ctx, {
       ...closed,
-      path: '/etc/valkey/hastack.env',
+      // Not in /etc/valkey, which Valkey may write: root runs it too.
+      path: '/etc/hastack/valkey.env',
       format: 'env',
       tree: memberSettings(ctx),
       notifies: [sentinel],

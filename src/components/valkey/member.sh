@@ -5,7 +5,7 @@
 # Manual: https://valkey.io/topics/sentinel/, https://valkey.io/topics/replication/
 set -eu
 # shellcheck source=/dev/null
-. /etc/valkey/hastack.env
+. /etc/hastack/valkey.env
 export REDISCLI_AUTH
 umask 027
 

@@ -9,7 +9,7 @@ export const DATA = '/var/lib/valkey/appendonlydir';
 /** Seconds: a member loads its data, then copies the primary's. */
 export const START_TIMEOUT = 300;
 
-const READ = `if [ -e ${DATA} ] || [ -e /var/lib/valkey/sentinel.conf ]; then echo trace; fi
+const READ = `for each in ${DATA} /var/lib/valkey/sentinel.conf /var/lib/valkey/dump.rdb; do [ ! -e $each ] || echo trace; done
 [ -x ${MEMBER} ] && ${MEMBER} state 2>&1 || :
 `;
 

@@ -11,8 +11,6 @@ export default service({
     'ceilometer-agent-notification.service',
     'ceilometer-agent-compute.service',
   ],
-  overrideLimit:
-    'hastack writes polling.yaml and pipeline.yaml whole, to match the archive policies; remove the override.',
   brings: ['gnocchi'],
   needs: ['gnocchi', 'nova', 'rabbitmq'],
 });

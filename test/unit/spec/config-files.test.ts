@@ -30,7 +30,9 @@ function overridable(): ReadonlySet<string> {
   const pair = { drbd: { hosts: ['ctl1', 'ctl2'] }, mariadb: { hosts: ['ctl1', 'ctl2'] }, ...pacemaker };
   const monitored = { galera: controllers, exporters: controllers, monitoring: {} };
   const swift = { swift: { ...controllers, devices: ['/dev/sdb'] } };
-  for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, pair, monitored, swift]) {
+  const telemetry = { valkey: {}, gnocchi: {}, ceilometer: {}, aodh: {} };
+  const chrony = { chrony: { adjustClock: false } };
+  for (const options of [chrony, otherwise, pacemaker, pair, monitored, swift, telemetry]) {
     const cluster = cloudCluster({ overrides: { all, hosts: {} }, services: { ...services, ...options } });
     const deployed = clusterComponents(cluster, COMPONENTS);
     desiredState(cluster, deployed, fakeIdentity(cluster, deployed));
