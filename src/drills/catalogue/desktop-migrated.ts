@@ -1,6 +1,7 @@
 // Live migration of a desktop whose screen is open: the console ends with the old QEMU, and Nova deletes its tokens.
 import { DESKTOPS } from '../../model/desktop-edge.ts';
 import type { Drill, Placement } from '../drill.ts';
+import { peerLast } from '../placement.ts';
 
 const drill: Drill = {
   name: 'desktop-migrated',
@@ -10,7 +11,7 @@ const drill: Drill = {
   fault: 'live-migration',
   services: [DESKTOPS, 'neutron', 'nova', 'glance'],
   shape: ({ hosts }) => hosts.filter(({ roles }) => roles.includes('compute')).length > 1,
-  probes: ['desktop-echo'],
+  probes: ['desktop-echo', 'instance-records'],
   target: ({ instance }) => instance?.host,
   wants: 'an instance, and a second compute host',
   makeFault: ({ moveInstance, placement }, host) => ({
@@ -23,16 +24,14 @@ const drill: Drill = {
     restored: () => Promise.resolve(true),
   }),
   // Nova gives out a console on the new host only when it has finished the migration.
-  limits: () => ({ 'desktop-echo': { median: 10, worst: 10 } }),
+  limits: () => ({ 'desktop-echo': { median: 10, worst: 10 }, 'instance-records': { median: 10, worst: 10 } }),
   holdSeconds: 10,
   holdAtMostSeconds: 60,
   healWithinSeconds: 60,
 };
 
-/** Rather not the host of the other instance, which would have to leave first. */
 function destination({ members, instance }: Placement, from: string): string {
-  const others = members('nova-compute').filter((host) => host !== from);
-  return others.find((host) => host !== instance?.peer) ?? others[0] ?? from;
+  return peerLast(members('nova-compute'), instance).find((host) => host !== from) ?? from;
 }
 
 export default drill;
