@@ -74,7 +74,7 @@ function largest(usage: Usage, texts: Texts): Element {
     h(
       'tr',
       { key: each.id },
-      h('td', {}, each.name, each.isCourse && h('small', { class: 'soft' }, ` ${say.course}`)),
+      h('td', {}, each.name, each.isCourse && h('small', {}, say.course)),
       USAGE_FIGURES.map((figure) => h('td', {}, shown(each[figure], texts))),
     ),
   );
