@@ -1,11 +1,13 @@
 // Aodh: an API behind the VIPs and, on every control host, an evaluator for threshold alarms, a listener for event
 // alarms, and a notifier that calls their actions.
 // Manual: https://docs.openstack.org/aodh/2025.1/admin/
+import { managedHeader } from '../../formats/managed-header.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, ComponentStep, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { TELEMETRY_USERS } from '../../model/telemetry.ts';
 import { configFile } from '../../resources/config-file.ts';
+import { file } from '../../resources/file.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import { clientGroup, clientHealth, groupedUnit } from '../oslo/daemons.ts';
@@ -17,7 +19,7 @@ import { purgeTimer } from '../oslo/purge.ts';
 import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { VHOST } from '../shared/telemetry.ts';
-import { API, NAME, aodhConf, apiIni, endpoint } from './config.ts';
+import { API, NAME, POLICY, aodhConf, apiIni, endpoint } from './config.ts';
 import { NOTIFIER, notifierResources } from './notifier.ts';
 
 const EVALUATOR = 'aodh-evaluator';
@@ -98,6 +100,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       secrets: account.secrets.map(({ name }) => ctx.secret(name)),
       notifies: UNITS.map((name) => `unit:${name}`),
     }),
+    file({ path: '/etc/aodh/policy.d/hastack.yaml', content: managedHeader('#') + POLICY, notifies: [`unit:${API}`] }),
     configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
     ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),
     ...groupedUnit(ctx, EVALUATOR, workerUnit()),

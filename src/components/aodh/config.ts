@@ -8,7 +8,7 @@ import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { SERVICE_PROJECT, authtokenSection } from '../oslo/identity.ts';
 import { transportUrl } from '../oslo/messaging.ts';
-import { MIDDLEWARE, POLICY } from '../oslo/sections.ts';
+import { MIDDLEWARE } from '../oslo/sections.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
 import { BUSY } from '../shared/balancer.ts';
 import { NOTIFICATIONS_ONLY, serviceCredentials } from '../shared/telemetry.ts';
@@ -18,6 +18,14 @@ export const API = 'aodh-api';
 /** Seconds. */
 const EVALUATION_INTERVAL = 60;
 const THREADS = 8;
+
+const OWN_MEMBER = 'rule:context_is_admin or (role:member and project_id:%(project_id)s)';
+/** The old defaults would let readers write. */
+export const POLICY = `"telemetry:create_alarm": "role:member"
+"telemetry:change_alarm": "${OWN_MEMBER}"
+"telemetry:change_alarm_state": "${OWN_MEMBER}"
+"telemetry:delete_alarm": "${OWN_MEMBER}"
+`;
 
 export const endpoint: EndpointContribution = {
   name: NAME,
@@ -54,7 +62,8 @@ export function aodhConf(ctx: HostContext): ConfigTree {
     // One slow webhook must not hold up the others.
     oslo_messaging_rabbit: { ...NOTIFICATIONS_ONLY, rabbit_qos_prefetch_count: 32 },
     oslo_middleware: MIDDLEWARE,
-    oslo_policy: POLICY,
+    // Aodh 20 checks its new rule for create_alarm against an empty target, which refuses everybody.
+    oslo_policy: { enforce_new_defaults: false },
   };
 }
 
