@@ -53,7 +53,8 @@ rows:
         'instance-ha: true below services, once every host has its BMC (bmc), runs instances again elsewhere',
       ]
     - [enable_hacluster, 'yes', 'services.instance-ha deploys Pacemaker']
-    - [enable_ceph_rgw, 'yes', 'the gateway stays with your Ceph; this version does not register it in Keystone']
+    - [enable_ceph_rgw, 'yes', 'the gateway stays with your Ceph; services.radosgw needs a Ceph that hastack deploys']
+    - [enable_swift, 'yes', 'name empty disks in services.swift.devices; rings and objects are not taken over']
     - [enable_mariabackup, 'yes', 'schedule `hastack backup` instead']
     - ['enable_swift(_s3api)?', 'yes', 'Swift needs empty disks: name them in services.swift.devices']
     - [enable_letsencrypt, 'yes', 'write tls: { acme: { acceptTerms: true } }, in place of tls.public']
@@ -66,6 +67,7 @@ rows:
         'yes',
         'not imported; Cinder has one backend here (services.cinder.store: ceph, lvm or nfs)',
       ]
+    - [glance_backend_swift, 'yes', 'add an object store, then set services.glance.store: swift']
     - ['glance_backend_.*', 'yes', 'not imported; Glance has one store here (services.glance.store: ceph, file or nfs)']
     - [
         cinder_backup_driver,

@@ -69,7 +69,7 @@ rows:
     - [NAGIOS_INSTALL, 'yes', 'Nagios: monitoring below services sends mails']
     - [VMWARE_BACKEND, 'yes', 'instances on VMware: they run on KVM here']
     - [KEYSTONE_IDENTITY_BACKEND, 'ldap', 'give the directory a domain of its own with services.keystone.ldap']
-    - [GLANCE_BACKEND, 'swift', 'images cannot be kept in Swift (services.glance.store: ceph, file or nfs)']
+    - [GLANCE_BACKEND, 'swift', 'add an object store, then set services.glance.store: swift']
     - [
         NEUTRON_ML2_MECHANISM_DRIVERS,
         '.*(sriov|linuxbridge|arista|mlnx|hyperv).*',

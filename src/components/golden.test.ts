@@ -38,6 +38,10 @@ const SWIFT = sampleCluster({
   services: { ...sampleCluster().services, swift: { hosts: CONTROLLERS, devices: ['/dev/sdb', '/srv/objects'] } },
 });
 
+const RADOSGW = sampleCluster({
+  services: { ...sampleCluster().services, ceph: { hosts: CONTROLLERS, devices: ['/dev/sdb'] }, radosgw: {} },
+});
+
 const CASES = [
   { name: 'ctl1', host: 'ctl1', folder: '', cluster: identity, wanted: () => true },
   // What a cloud has beyond an identity service, and what its endpoints make of the balancer.
@@ -47,6 +51,7 @@ const CASES = [
   { name: 'ctl1 with Neutron agents', host: 'ctl1', folder: 'ovs/ctl1/', cluster: AGENTS, wanted: ofNeutron },
   { name: 'cmp1 with Neutron agents', host: 'cmp1', folder: 'ovs/cmp1/', cluster: AGENTS, wanted: ofNeutron },
   { name: 'ctl1 with Swift', host: 'ctl1', folder: 'swift/', cluster: SWIFT, wanted: ofSwift },
+  { name: 'ctl1 with the RADOS Gateway', host: 'ctl1', folder: 'radosgw/', cluster: RADOSGW, wanted: ofRadosgw },
 ];
 
 function ofNeutron(component: string): boolean {
@@ -56,6 +61,10 @@ function ofNeutron(component: string): boolean {
 /** The files of swift-rings are its programs, copied as they are. */
 function ofSwift(component: string): boolean {
   return isNew(component) && component !== 'swift-rings';
+}
+
+function ofRadosgw(component: string): boolean {
+  return component === 'radosgw' || component === 'haproxy';
 }
 
 function ofMonitoring(component: string): boolean {

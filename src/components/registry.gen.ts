@@ -55,6 +55,8 @@ import qdevice from './qdevice.ts';
 import qdeviceClient from './qdevice-client.ts';
 import rabbitmq from './rabbitmq/component.ts';
 import rabbitmqMirrored from './rabbitmq-mirrored.ts';
+import radosgw from './radosgw/component.ts';
+import radosgwPools from './radosgw-pools.ts';
 import resolver from './resolver.ts';
 import swift from './swift/component.ts';
 import swiftDisks from './swift-disks.ts';
@@ -119,6 +121,8 @@ export const COMPONENTS = [
   qdeviceClient,
   rabbitmq,
   rabbitmqMirrored,
+  radosgw,
+  radosgwPools,
   resolver,
   swift,
   swiftDisks,
@@ -184,6 +188,8 @@ export type ComponentId =
   | 'qdevice-client'
   | 'rabbitmq'
   | 'rabbitmq-mirrored'
+  | 'radosgw'
+  | 'radosgw-pools'
   | 'resolver'
   | 'swift'
   | 'swift-disks'

@@ -3,7 +3,7 @@
 // Manual: https://docs.openstack.org/swift/2025.1/deployment_guide.html#filesystem-considerations
 import { component } from '../model/component.ts';
 import { hasSwift, swiftStorageHosts } from '../model/swift.ts';
-import { diskResources, disksHealth } from './swift/disks.ts';
+import { diskResources, disksHealth, measuredDisks } from './swift/disks.ts';
 import { DISKS_SECRET, NAME } from './swift/layout.ts';
 
 export default component({
@@ -17,7 +17,7 @@ export default component({
   startedBy: 'host',
   packages: ['xfsprogs'],
   secrets: [{ name: DISKS_SECRET, kind: 'token-32' }],
-  steps: [{ on: 'each', resources: diskResources }],
+  steps: [{ on: 'each', resources: (ctx) => [...diskResources(ctx), ...measuredDisks(ctx)] }],
   health: (ctx) => [disksHealth(ctx)],
   // A lost disk is part of the rule of the storage servers.
   failure: () => [],

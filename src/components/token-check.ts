@@ -34,7 +34,13 @@ export default component({
   placedOn: (cluster) => controlHostsOf(cluster, 'keystone'),
   after: ['keystone'],
   when: (cluster) => 'keystone' in cluster.services,
-  steps: [{ on: 'each', resources: (ctx) => (apisOf(ctx).length === 0 ? [] : [loginFile(ctx)]) }],
+  steps: [
+    {
+      on: 'each',
+      resources: (ctx) =>
+        apisOf(ctx).length === 0 ? [] : [loginFile(LOGIN_FILE, PROBE_USER, ctx.secret(PROBE_SECRET))],
+    },
+  ],
   health,
   // It runs no process.
   failure: () => [],
@@ -75,14 +81,15 @@ function apisOf(ctx: HostContext): TokenProbe['apis'] {
     );
 }
 
-function loginFile(ctx: HostContext): Resource {
+/** For a user of the service project. */
+export function loginFile(path: string, name: string, password: string): Resource {
   const domain = { name: DOMAIN };
-  const user = { name: PROBE_USER, domain, password: ctx.secret(PROBE_SECRET) };
+  const user = { name, domain, password };
   const auth = {
     identity: { methods: ['password'], password: { user } },
     scope: { project: { name: SERVICE_PROJECT, domain } },
   };
-  return file({ path: LOGIN_FILE, content: JSON.stringify({ auth }), mode: '0600', secret: true });
+  return file({ path, content: JSON.stringify({ auth }), mode: '0600', secret: true });
 }
 
 function health(ctx: HostContext): readonly HealthCheck[] {

@@ -66,7 +66,10 @@ describe('endpoints', () => {
 
   it('belong to the services that the spec may give a VIP', () => {
     const atVip = SERVICE_NAMES.filter((name) => SERVICES[name].atVip === true);
-    expect(atVip.toSorted()).toEqual([...new Set(endpoints.map(({ component }) => component))].toSorted());
+    // A cluster has one of the two object stores.
+    const other = cloudCluster({ services: { ...cloudCluster().services, radosgw: {} } });
+    const all = [...endpoints, ...contributionsOf('endpoint', other, clusterComponents(other, COMPONENTS))];
+    expect(atVip.toSorted()).toEqual([...new Set(all.map(({ component }) => component))].toSorted());
   });
 
   it('have a port each, so that any of them may share a VIP; an edge shares none', () => {

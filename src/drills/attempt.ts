@@ -176,7 +176,7 @@ function assemble(context: AttemptContext, parts: Parts, declared: Drill): Attem
     controlLimitSeconds: control?.limitSeconds ?? 0,
     probeFailure: probing.probes.failure(),
     unreadMembers: ledger.unread,
-    objections: [...story.objections, ...unreadVolumes(probing)],
+    objections: [...story.objections, ...unreadVolumes(probing), ...unreadObjects(probing)],
     backAtEnd: story.backAtEnd,
     healthy: story.health.healthy,
     problems: story.health.problems,
@@ -209,6 +209,11 @@ function recoveryOf({ marks }: Story, { healWithinSeconds }: Drill): Evidence['r
 function unreadVolumes({ probes }: Probing): readonly string[] {
   const unread = probes.logs.get('instance-records')?.records?.unread ?? 0;
   return unread === 0 ? [] : [`the volumes of ${unread} instances could not be read afterwards`];
+}
+
+function unreadObjects({ probes }: Probing): readonly string[] {
+  const unread = probes.logs.get('object-set')?.records?.unread ?? 0;
+  return unread === 0 ? [] : [`${unread} acknowledged objects could not be read afterwards`];
 }
 
 function measured({ run, drill }: AttemptContext, parts: Parts) {

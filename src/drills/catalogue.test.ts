@@ -76,6 +76,7 @@ const GOLDEN = [
   ['network-lossy', 'packet-loss', undefined, 'ctl2', ALL],
   ['neutron-api-restarted', 'unit-restarted', 'neutron', 'ctl1', INSTANCE],
   ['nova-conductor-killed', 'process-killed', 'nova', 'ctl1', INSTANCE],
+  ['object-host-off', 'host-power-off', undefined, 'ctl2', 'object-set'],
   ['ovn-leader-killed', 'process-killed', 'ovn-central', 'ctl3', INSTANCE],
   ['ovs-restarted', 'unit-restarted', 'openvswitch', 'cmp1', INSTANCE],
   ['power-cut-staggered', 'power-cut', undefined, 'ctl3', OUTAGE],

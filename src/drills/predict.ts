@@ -56,6 +56,8 @@ const WAY: Readonly<Record<ProbeName, readonly string[]>> = {
   // Nothing states what the loss of one of its many steps costs.
   'instance-boot': [],
   'desktop-echo': ['desktops'],
+  // Ceph's OSDs are on its way only behind the RADOS Gateway, which this table cannot say.
+  'object-set': [],
   control: [],
 };
 

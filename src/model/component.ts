@@ -79,6 +79,8 @@ export interface EndpointContribution {
    * Longer than what a request may keep all workers of the service busy: they cannot answer the check meanwhile.
    */
   readonly cutSessionsAfter?: number;
+  /** After it refuses an upload, it reads the rest only on a connection that stays open. Else it resets, and users get 502. */
+  readonly pretendKeepAlive?: true;
   /** It has its VIP to itself, which may face the Internet: components/haproxy/edge.ts. */
   readonly edge?: {
     /** Networks whose connections begin with a PROXY header. */

@@ -58,6 +58,7 @@ export const PROBE_NAMES = [
   'instance-boot',
   'dashboard-session',
   'desktop-echo',
+  'object-set',
   'control',
 ] as const;
 export type ProbeName = (typeof PROBE_NAMES)[number];

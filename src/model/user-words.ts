@@ -51,6 +51,7 @@ export const PROBE_WORDS: Readonly<Record<ProbeName, string>> = {
   'instance-boot': 'starting instances',
   'dashboard-session': 'the dashboard',
   'desktop-echo': 'an open desktop',
+  'object-set': 'object storage',
   control: 'the measuring itself',
 };
 
@@ -69,5 +70,6 @@ export const WITHOUT: Readonly<Record<ProbeName, string>> = {
   'instance-boot': 'Nobody could start an instance for',
   'dashboard-session': 'The dashboard was away for',
   'desktop-echo': 'The screen of a desktop was away for',
+  'object-set': 'Objects could not be written and read for',
   control: 'The measuring machine itself paused for',
 };

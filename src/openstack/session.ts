@@ -3,6 +3,7 @@
 // Anything but 2xx rejects with ApiError; no answer rejects with a sentence that names service and address.
 // A token that has expired or was revoked is replaced by logging in again, once per request.
 // Upstream: https://docs.openstack.org/api-ref/identity/v3/ (password authentication, catalogue)
+import { RESELLER_ROLE } from '../model/object-store.ts';
 import type { HttpAnswer, HttpClient, HttpRequest } from '../net/http.ts';
 import { networkErrorKind } from '../net/net-error.ts';
 import { ApiError, isStatus } from './api-error.ts';
@@ -46,6 +47,8 @@ export interface ApiCall {
   readonly method?: HttpRequest['method'];
   /** Below the service's versioned root: `/servers`. */
   readonly path: string;
+  /** In the object store: the project whose account is meant, if not the session's own. */
+  readonly account?: string;
   /** Sent as JSON. */
   readonly body?: unknown;
   readonly bodyFile?: string;
@@ -59,8 +62,10 @@ export interface ApiCall {
 export interface Session {
   readonly projectId: string;
   readonly userId: string;
+  /** It may open the object store's accounts of other projects. */
+  readonly opensAccounts?: boolean;
   has(service: Service): boolean;
-  /** The parsed body; undefined when there is none. */
+  /** The parsed body; undefined when there is none. For HEAD, the headers. */
   request<T>(service: Service, call: ApiCall): Promise<T>;
 }
 
@@ -94,10 +99,14 @@ export async function openSession(
   return {
     projectId: content.project.id,
     userId: content.user.id,
+    opensAccounts:
+      roots.get('object')?.endsWith(content.project.id) === true &&
+      content.roles.some(({ name }) => name === RESELLER_ROLE),
     has: (service) => roots.has(service),
     request: async <T>(service: Service, call: ApiCall): Promise<T> => {
-      const root = roots.get(service);
-      if (root === undefined) throw new Error(`the catalogue has no public endpoint of ${TYPES[service].join(' or ')}`);
+      const own = roots.get(service);
+      if (own === undefined) throw new Error(`the catalogue has no public endpoint of ${TYPES[service].join(' or ')}`);
+      const root = call.account === undefined ? own : own.replace(content.project.id, call.account);
       // A server that refuses an upload may close the connection before its 401 can be read.
       if (call.bodyFile !== undefined) await renew(call);
       const used = token;
@@ -134,6 +143,7 @@ export async function send<T>(client: HttpClient, { service, root, token }: Endp
     deadlineMs: call.deadlineMs ?? DEADLINE_MS,
     signal: call.signal,
   });
+  if (call.method === 'HEAD') return sent.headers as T;
   return (sent.body === '' ? undefined : JSON.parse(sent.body)) as T;
 }
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { edgeOrigin, edgeVip } from '../model/desktop-edge.ts';
 import { HastackError } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
+import { OBJECT_STORE, servicesOffered } from '../model/object-store.ts';
 import { httpClient } from '../net/http.ts';
 import type { PortalAccess } from '../net/portal.ts';
 import { vncGreeting } from '../net/vnc.ts';
@@ -66,8 +67,8 @@ async function cloudUser(run: Run, options: UserOptions, { guests, died }: Parts
   const { clock, emit, signal } = run.engine;
   const settings = settingsOf(run, options);
   const tools = toolsOf(run, guests);
-  const hasSwift = settings.services.has('swift');
-  const cleaning = { client: tools.client, clock, admin: settings.admin, hasSwift, deadlineMs: SWEEP_MS };
+  const hasObjectStore = settings.services.has(OBJECT_STORE);
+  const cleaning = { client: tools.client, clock, admin: settings.admin, hasObjectStore, deadlineMs: SWEEP_MS };
   if (died !== undefined) emit({ event: 'note', message: `removing what the run ${died} has left in the cloud` });
   const before = await removeLeftovers({ ...cleaning, died, all: options.clean, signal });
   tell(before, emit);
@@ -104,7 +105,7 @@ function settingsOf(run: Run, { image, flavor }: UserOptions): VerifySettings {
   const dashboardUrl = dashboardOf(run);
   return {
     runId: run.id,
-    services: new Set(Object.keys(cluster.services)),
+    services: servicesOffered(cluster),
     admin: administrator(ctx),
     password: Buffer.from(run.engine.random(18)).toString('base64url'),
     image,

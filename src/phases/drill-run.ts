@@ -5,6 +5,7 @@ import { ADMIN_SECRET, ADMIN_USER, AMQPS_PORT, MANAGEMENT_PORT } from '../compon
 import { ownVip, vipAddress } from '../components/shared/vips.ts';
 import { PROBE_USER } from '../spec/services/keystone.ts';
 import { PROBE_SECRET } from '../components/keystone/objects.ts';
+import { objectStoreOf } from '../model/object-store.ts';
 import type { MemberStep } from '../model/member-group.ts';
 import { leadsSouthbound } from '../components/ovn-central/databases.ts';
 import type { Drill } from '../drills/drill.ts';
@@ -17,7 +18,7 @@ import { HastackError } from '../model/error.ts';
 import { hostsWithRole } from '../model/cluster.ts';
 import { sh } from '../remote/shell.ts';
 import { bmcClients } from './bmc-clients.ts';
-import { trustOf } from './administrator.ts';
+import { administrator, trustOf } from './administrator.ts';
 import { dashboardOf } from './cloud-user.ts';
 import { clusterContext } from './context.ts';
 import { ownKernelHosts } from './desired.ts';
@@ -160,8 +161,18 @@ function probeTargets(run: Run, options: DrillOptions): ProbeTargets {
       ca: ctx.caCertificate(),
     },
     ...queueTarget(run, options),
+    ...objectTarget(run),
     ...(dashboard !== undefined && { dashboard: { url: dashboard, trust: trustOf(run) } }),
   };
+}
+
+/** As the object store's own user, in the service project: the probe user may only read. */
+function objectTarget(run: Run): Pick<ProbeTargets, 'objects'> {
+  const ctx = clusterContext(run.context);
+  const user = ctx.contributions('serviceUser').find(({ component }) => component === objectStoreOf(ctx.cluster));
+  if (user === undefined) return {};
+  const own = { user: user.name, password: ctx.secret(user.secret), project: { name: 'service' } };
+  return { objects: { account: { ...administrator(ctx), ...own }, trust: trustOf(run) } };
 }
 
 /** Messages go to the brokers' own addresses: there is no VIP in front of them. */

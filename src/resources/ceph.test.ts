@@ -26,7 +26,7 @@ function differences(pools: readonly unknown[], users: readonly unknown[]) {
   });
 }
 
-const IMAGES = { name: 'images', size: 3, minSize: 2, forRbd: true };
+const IMAGES = { name: 'images', size: 3, minSize: 2, applications: ['rbd'] };
 const GLANCE = {
   entity: 'client.glance',
   keyHash: sha256Hex('AQKEY=='),
@@ -39,7 +39,7 @@ describe('pools and users', () => {
     { name: 'missing', pools: [], users: [], expected: ['missing', 'missing'] },
     {
       name: 'a cut-off run and a user that may do too much',
-      pools: [{ ...IMAGES, minSize: 1, forRbd: false }],
+      pools: [{ ...IMAGES, minSize: 1, applications: [] }],
       users: [{ ...GLANCE, capabilities: { ...GLANCE.capabilities, osd: 'allow *', mds: 'allow *' } }],
       expected: [
         'min_size 1 → 2, not initialised for RBD',

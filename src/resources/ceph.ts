@@ -19,6 +19,8 @@ export interface CephPoolDesired {
   readonly share: number;
   /** OSDs there will be, where Ceph knows of fewer. */
   readonly leastOsds: number;
+  /** RBD unless given. */
+  readonly application?: 'rgw';
 }
 
 export interface CephUserDesired {
@@ -33,7 +35,7 @@ export interface CephUserDesired {
 export type CephDesired = CephPoolDesired | CephUserDesired;
 
 export interface CephState {
-  readonly pool?: { readonly size: number; readonly minSize: number; readonly forRbd: boolean };
+  readonly pool?: { readonly size: number; readonly minSize: number; readonly applications: readonly string[] };
   readonly user?: { readonly keyHash: string; readonly capabilities: Readonly<Record<string, string>> };
 }
 
@@ -66,7 +68,7 @@ const REDUCE = `import hashlib, json, sys
 pools, auth = (json.loads(part) for part in sys.stdin.read().split("\\n--\\n"))
 print("state", json.dumps({
     "pools": [{"name": p["pool_name"], "size": p["size"], "minSize": p["min_size"],
-               "forRbd": "rbd" in p.get("application_metadata", {})} for p in pools],
+               "applications": list(p.get("application_metadata", {}))} for p in pools],
     "users": [{"entity": a["entity"], "keyHash": hashlib.sha256(a["key"].encode()).hexdigest(),
                "capabilities": a["caps"]} for a in auth["auth_dump"]]}))`;
 
@@ -95,10 +97,11 @@ function parseCeph(output: string, items: readonly CephDesired[]): readonly Read
 
 function diffPool(desired: CephPoolDesired, { pool }: CephState): Difference | undefined {
   if (pool === undefined) return { action: 'create', reason: 'missing' };
+  const { application = 'rbd' } = desired;
   const reasons = [
     ...(pool.size === desired.size ? [] : [`size ${pool.size} → ${desired.size}`]),
     ...(pool.minSize === desired.minSize ? [] : [`min_size ${pool.minSize} → ${desired.minSize}`]),
-    ...(pool.forRbd ? [] : ['not initialised for RBD']),
+    ...(pool.applications.includes(application) ? [] : [`not initialised for ${application.toUpperCase()}`]),
   ];
   return reasons.length === 0 ? undefined : { action: 'update', reason: reasons.join(', ') };
 }
@@ -117,19 +120,27 @@ function diffUser(desired: CephUserDesired, { user }: CephState): Difference | u
 
 const CEPH = 'ceph --connect-timeout 10';
 
-/** `rbd pool init` comes last: it also marks the pool as one of RBD, which is what the next read looks at. */
-function poolScript({ name, size, minSize, share, leastOsds }: CephPoolDesired, exists: boolean): string {
-  // Ceph wants to hear that one copy is meant. The spec says so: there is one storage host.
-  const sure = size === 1 ? ' --yes-i-really-mean-it' : '';
+/** The pool is marked with its application last (`rbd pool init` does that too): the next read looks at the mark. */
+function poolScript(desired: CephPoolDesired, exists: boolean): string {
+  const { name, size, minSize, application } = desired;
+  const mark =
+    application === undefined
+      ? sh`timeout 120 rbd pool init ${name}`
+      : `${CEPH} ${sh`osd pool application enable ${name} ${application}`}`;
+  // Ceph wants to hear that one copy is meant. The spec says so: there is one storage host. It asks the same
+  // before it creates a pool whose name begins with a dot.
+  const sure = size === 1 || (!exists && name.startsWith('.')) ? ' --yes-i-really-mean-it' : '';
   const make = sh`osd pool create ${name} "$groups" "$groups" replicated --size ${size} --autoscale-mode off`;
-  return `${exists ? '' : countGroups({ size, share, leastOsds })}
+  return `${exists ? '' : countGroups(desired)}
 ${exists ? `${CEPH} ${sh`osd pool set ${name} size ${size}`}` : `${CEPH} ${make}`}${sure} </dev/null >&2
 ${CEPH} ${sh`osd pool set ${name} min_size ${minSize}`} </dev/null >&2
-${sh`timeout 120 rbd pool init ${name}`} </dev/null >&2
+${mark} </dev/null >&2
 `;
 }
 
 const LEAST_GROUPS = 16;
+/** Of a pool without a share, which holds only metadata. */
+const METADATA_GROUPS = 4;
 
 /**
  * The power of two below its share of a hundred copies of placement groups per OSD (mon_target_pg_per_osd). Chosen once:
@@ -137,7 +148,7 @@ const LEAST_GROUPS = 16;
  */
 function countGroups({ size, share, leastOsds }: Pick<CephPoolDesired, 'size' | 'share' | 'leastOsds'>): string {
   return `osds=$(${CEPH} osd ls </dev/null | wc -l); [ "$osds" -ge ${leastOsds} ] || osds=${leastOsds}
-groups=${LEAST_GROUPS}; while [ $((groups * 2 * ${size})) -le $((osds * ${share})) ]; do groups=$((groups * 2)); done`;
+groups=${share === 0 ? METADATA_GROUPS : LEAST_GROUPS}; while [ $((groups * 2 * ${size})) -le $((osds * ${share})) ]; do groups=$((groups * 2)); done`;
 }
 
 function userScript(desired: CephUserDesired): string {

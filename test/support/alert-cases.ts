@@ -80,6 +80,7 @@ function ofHost(host: (typeof HOSTS)[number]): readonly (readonly [string, strin
     constant('hastack_portal_connect_failures_total', 0, ',reason="console"'),
     // Students open desktops that are off all day.
     [`hastack_portal_connect_failures_total{host="${host}",reason="not_running"}`, '0+30x240'],
+    constant('hastack_swift_disk_readable', 1, ',disk="sdc"'),
     constant('mysql_up', 1),
     constant('mysql_global_status_wsrep_cluster_status', 1),
     constant('mysql_global_status_wsrep_cluster_size', 3),
@@ -113,6 +114,7 @@ export const ALERT_CASES: readonly AlertCase[] = [
     also: ['BalancerStopped'],
   },
   { alert: 'DiskNearlyFull', but: all(/avail_bytes{host="ctl3"/, '9x20 50x220') },
+  { alert: 'ObjectDiskFailed', but: all(/disk_readable{host="ctl3"/, '0x20 1x220') },
   { alert: 'ClockApart', but: all(/node_time_seconds{host="ctl3"/, '600+15x20 315+15x219') },
   { alert: 'PacketsLost', but: all(/RetransSegs{host="ctl3"/, '0+200x20 4000x220') },
   { alert: 'CableOut', but: all(/carrier{host="ctl3"/, '0x20 1x220') },

@@ -32,7 +32,7 @@ export async function checkCloudContract(cloud: ContractCloud): Promise<readonly
       await sweep({
         ...cloud,
         clock: systemClock,
-        hasSwift: false,
+        hasObjectStore: false,
         which: (each) => each === run,
         deadlineMs: 300_000,
       }),

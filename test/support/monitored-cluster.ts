@@ -29,9 +29,10 @@ export function monitoredCluster(): Cluster {
   };
 }
 
-/** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops. */
+/** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops or Swift. */
 function withMirror(cluster: Cluster): Cluster {
-  return { ...cluster, services: { ...cluster.services, drbd: PAIR, mariadb: PAIR, desktops: CONTROLLERS } };
+  const more = { drbd: PAIR, mariadb: PAIR, desktops: CONTROLLERS, swift: { ...CONTROLLERS, devices: ['/dev/sdc'] } };
+  return { ...cluster, services: { ...cluster.services, ...more } };
 }
 
 export function monitoredContext(cluster = withAcme(withMirror(monitoredCluster()))): ClusterContext {

@@ -1,8 +1,8 @@
 // Debian must not restart a quorum by itself (decision 8): cluster packages are kept out of unattended
 // upgrades, and needrestart only lists. Manuals: apt.conf(5), needrestart(1).
 import type { Cluster } from '../../model/cluster.ts';
+import { objectStoreOf } from '../../model/object-store.ts';
 import type { Resource } from '../../model/resource.ts';
-import { hasSwift } from '../../model/swift.ts';
 import { file } from '../../resources/file.ts';
 import { OPENSTACK_SERVICES } from '../../spec/services.ts';
 
@@ -25,9 +25,11 @@ const CLUSTER_PACKAGES = [
   'libvirt-',
   'qemu-',
 ];
+const STORE_PACKAGES = { swift: ['swift', 'python3-swift$'], radosgw: ['radosgw', 'librgw'] } as const;
 
 export function updateGuards(cluster: Cluster): readonly Resource[] {
-  const guarded = [...CLUSTER_PACKAGES, ...(hasSwift(cluster) ? ['swift', 'python3-swift$'] : [])];
+  const store = objectStoreOf(cluster);
+  const guarded = [...CLUSTER_PACKAGES, ...(store === undefined ? [] : STORE_PACKAGES[store])];
   return [
     file({
       path: '/etc/apt/apt.conf.d/60hastack-cluster-packages',

@@ -91,10 +91,13 @@ export interface PoolPlan {
 }
 
 export function poolPlans(cluster: Cluster): readonly PoolPlan[] {
-  const leastOsds = osdHosts(cluster)
+  return CEPH_POOLS.map((name) => ({ name, share: SHARE[name], leastOsds: leastOsdsOf(cluster) }));
+}
+
+export function leastOsdsOf(cluster: Cluster): number {
+  return osdHosts(cluster)
     .map((host) => devicesOf(cluster, host))
     .reduce((sum, devices) => sum + (isRule(devices) ? 1 : devices.length), 0);
-  return CEPH_POOLS.map((name) => ({ name, share: SHARE[name], leastOsds }));
 }
 
 function namesOf(options: ServiceOptions | undefined, option: string): readonly string[] | undefined {

@@ -4,11 +4,13 @@
 // Manual: https://docs.openstack.org/glance/2025.1/admin/
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import { managedHeader } from '../../formats/managed-header.ts';
+import type { Cluster } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule } from '../../model/failure.ts';
 import type { MemberGroup } from '../../model/member-group.ts';
+import { objectStoreOf } from '../../model/object-store.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { directory, file } from '../../resources/file.ts';
@@ -33,6 +35,7 @@ import { lockDirectory } from '../oslo/sections.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { DATA, LOCATION_POLICY, NAME, PORT, glanceConf, storeOf } from './config.ts';
+import { swiftCredentials } from './object-store.ts';
 
 const UNIT = 'glance-api';
 const HEALTH_PATH = '/healthcheck';
@@ -76,7 +79,7 @@ export default component({
   id: NAME,
   title: 'Glance',
   roles: ['control'],
-  after: ['keystone', 'ceph', 'ceph-client', 'glance-nfs'],
+  after: (cluster) => ['keystone', 'ceph', 'ceph-client', 'glance-nfs', ...objectStoreIn(cluster)],
   when: (cluster) => NAME in cluster.services,
   packages: ['glance-api', ...DATABASE_CLIENT, 'python3-memcache', 'python3-rados', 'python3-rbd', 'qemu-utils'],
   units: [`${UNIT}.service`],
@@ -104,6 +107,12 @@ export default component({
       : [answersOnHost(ctx, 'Glance', { endpoint, unit: UNIT })],
   failure,
 });
+
+/** The component that keeps its images, if that is an object store. */
+function objectStoreIn(cluster: Cluster): readonly string[] {
+  const store = storeOf(cluster) === 'swift' ? objectStoreOf(cluster) : undefined;
+  return store === undefined ? [] : [store];
+}
 
 /** Where its images are on the mirror, only one of them can serve. */
 function group(ctx: ClusterContext): MemberGroup {
@@ -136,6 +145,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       (path) => directory({ path, ...owned }),
     ),
     ...(storeOf(ctx.cluster) === 'ceph' ? [locationPolicy()] : []),
+    ...(storeOf(ctx.cluster) === 'swift' ? [swiftCredentials(ctx, NOTIFIES)] : []),
     configFile(ctx, {
       path: '/etc/glance/glance-api.conf',
       format: 'ini',
@@ -187,7 +197,7 @@ function databaseSchema(): Resource {
 
 function failure({ cluster, vipOf }: ClusterContext): readonly ComponentRule[] {
   const store = storeOf(cluster);
-  const nodes = store === 'ceph' ? CEPH_PARTS : [];
+  const nodes = store === 'ceph' ? CEPH_PARTS : objectStoreIn(cluster);
   return [
     apiRule(
       { cluster },

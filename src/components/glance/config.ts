@@ -1,5 +1,5 @@
-// glance-api.conf: one store, RBD in the cluster's Ceph or files (of an NFS server, or of the only Glance host), and
-// where uploads wait.
+// glance-api.conf: one store, RBD in the cluster's Ceph, the object store, or files (of an NFS server, or of the only Glance
+// host), and where uploads wait.
 // Manual: https://docs.openstack.org/glance/2025.1/configuration/
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import type { Cluster } from '../../model/cluster.ts';
@@ -11,6 +11,7 @@ import { authtokenSection } from '../oslo/identity.ts';
 import { isMirrored } from '../shared/mirror.ts';
 import { MIRROR_DIRECTORY } from '../shared/mirror-place.ts';
 import { MIDDLEWARE, POLICY, concurrencySection } from '../oslo/sections.ts';
+import { swiftSection } from './object-store.ts';
 
 export const NAME = 'glance';
 export const PORT = 9292;
@@ -26,13 +27,14 @@ export function storeOf(cluster: Cluster): string {
 export function glanceConf(ctx: HostContext): ConfigTree {
   const ceph = storeOf(ctx.cluster) === 'ceph';
   const address = ctx.address('internal');
+  const [backend, section] = backendOf(ctx);
   return {
     DEFAULT: {
       log_dir: '/var/log/glance',
       bind_host: address,
       bind_port: PORT,
       workers: workersOf(ctx.cluster, NAME),
-      enabled_backends: ceph ? 'rbd:rbd' : 'file:file',
+      enabled_backends: `${backend}:${backend}`,
       // An image that was staged here is imported by this host, whichever one is asked to.
       worker_self_reference_url: `http://${address}:${PORT}`,
       // Nova and Cinder clone an image of the same Ceph instead of copying it; only where the answer is of use.
@@ -41,8 +43,8 @@ export function glanceConf(ctx: HostContext): ConfigTree {
       ...(ceph ? { show_multiple_locations: true } : {}),
     },
     ...(ceph ? CONVERT_TO_RAW : {}),
-    glance_store: { default_backend: ceph ? 'rbd' : 'file' },
-    ...(ceph ? { rbd: rbdSection(ctx.cluster) } : { file: { filesystem_store_datadir: imagesOf(ctx.cluster) } }),
+    glance_store: { default_backend: backend },
+    [backend]: section,
     os_glance_staging_store: { filesystem_store_datadir: `${DATA}/staging` },
     os_glance_tasks_store: { filesystem_store_datadir: `${DATA}/tasks` },
     database: databaseSection(ctx, NAME),
@@ -70,6 +72,13 @@ export const LOCATION_POLICY: Readonly<Record<string, string>> = {
   set_image_location: SERVICES_ONLY,
   add_image_location: SERVICES_ONLY,
 };
+
+function backendOf(ctx: HostContext): readonly [name: string, section: OptionTable] {
+  const store = storeOf(ctx.cluster);
+  if (store === 'ceph') return ['rbd', rbdSection(ctx.cluster)];
+  if (store === 'swift') return ['swift', swiftSection(ctx)];
+  return ['file', { filesystem_store_datadir: imagesOf(ctx.cluster) }];
+}
 
 function imagesOf(cluster: Cluster): string {
   return isMirrored(cluster, NAME) ? `${MIRROR_DIRECTORY}/${NAME}` : `${DATA}/images`;

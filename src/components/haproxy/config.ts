@@ -191,6 +191,7 @@ function backendLines(ctx: HostContext, endpoint: Contributed<EndpointContributi
     ...(endpoint.uwsgi === undefined ? [] : [['option', 'abortonclose']]),
     // uWSGI closes the connection after each response without announcing it. HAProxy would reuse it and then drop the client.
     ...(endpoint.mode === 'http' ? [['option', 'http-server-close']] : []),
+    ...(endpoint.pretendKeepAlive === true ? [['option', 'http-pretend-keepalive']] : []),
     ...retryLines(endpoint),
     ...serverLines(ctx, endpoint),
     ...lastResortLines(ctx, endpoint),

@@ -1,6 +1,7 @@
 // What stands in Keystone: the schema and the administrator first (no API yet), then through the API the
 // catalogue and the account that drills and checks use.
 import type { ClusterContext } from '../../model/component.ts';
+import { RESELLER_ROLE, objectStoreOf } from '../../model/object-store.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import {
@@ -85,6 +86,16 @@ export function catalogue(ctx: ClusterContext): readonly Resource[] {
       scope: { kind: 'project', project: SERVICE_PROJECT, domain: DOMAIN },
     }),
     ...serviceUsers(ctx, auth),
+    ...(objectStoreOf(ctx.cluster) === undefined ? [] : resellerRole(auth)),
+  ];
+}
+
+/** The administrator sets the quotas of object storage, and looks into a project's account before its removal. */
+function resellerRole(auth: KeystoneAuth): readonly Resource[] {
+  const scope = { kind: 'project', project: auth.project, domain: auth.domain } as const;
+  return [
+    keystoneRole({ auth, name: RESELLER_ROLE }),
+    keystoneRoleAssignment({ auth, user: auth.user, userDomain: auth.domain, role: RESELLER_ROLE, scope }),
   ];
 }
 

@@ -40,6 +40,7 @@ export default component({
     // Nova waits for Placement. Naming it here would reorder components, and with them rendered files.
     ...OPENSTACK_SERVICES.map(({ name }) => name).filter((name) => name !== 'placement'),
     'swift',
+    'radosgw',
     'instance-ha',
   ],
   startedBy: 'host',

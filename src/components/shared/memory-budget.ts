@@ -32,6 +32,7 @@ const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWo
   horizon: { fixed: 0, perWorker: 192 },
   desktops: { fixed: 512 },
   swift: { fixed: 64, perWorker: 128 },
+  radosgw: { fixed: 1024 },
 };
 /** Swift's storage servers and their daemons. */
 const SWIFT_STORAGE = { fixed: 768, perWorker: 192 };

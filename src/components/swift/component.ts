@@ -3,6 +3,7 @@
 // Manual: https://docs.openstack.org/swift/2025.1/deployment_guide.html
 import { component } from '../../model/component.ts';
 import type { EndpointContribution, HostContext } from '../../model/component.ts';
+import { OBJECT_PORT } from '../../model/object-store.ts';
 import type { Resource } from '../../model/resource.ts';
 import { hasSwift } from '../../model/swift.ts';
 import { configFile } from '../../resources/config-file.ts';
@@ -12,8 +13,9 @@ import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { SERVICE_ROLE } from '../oslo/identity.ts';
 import { BUSY } from '../shared/balancer.ts';
+import { STORE_UNITS, refuseWhileRunning } from '../shared/object-store.ts';
 import { STORAGE_RULE } from './failure.ts';
-import { API_PORT, NAME, PROXY_PORT, PROXY_UNIT, dropIn, notifying } from './layout.ts';
+import { NAME, PROXY_PORT, PROXY_UNIT, dropIn, notifying } from './layout.ts';
 import { proxyConf } from './proxy-config.ts';
 
 const CONF = '/etc/swift/proxy-server.conf';
@@ -27,7 +29,7 @@ const endpoint: EndpointContribution = {
   name: NAME,
   serviceType: 'object-store',
   serviceName: NAME,
-  port: API_PORT,
+  port: OBJECT_PORT,
   backendPort: PROXY_PORT,
   path: '/v1/AUTH_%(tenant_id)s',
   authenticatedPath: '?format=json&limit=1',
@@ -80,6 +82,7 @@ export default component({
 
 function hostResources(ctx: HostContext): readonly Resource[] {
   return [
+    refuseWhileRunning(STORE_UNITS.radosgw),
     configFile(ctx, {
       path: CONF,
       format: 'ini',

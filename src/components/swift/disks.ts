@@ -2,6 +2,7 @@
 // Manual: systemd.mount(5)
 import program from '#programs/swift/programs/disk.sh';
 import { stableHash } from '../../lib/hash.ts';
+import { isMeasured } from '../../model/cluster.ts';
 import type { HealthCheck, HostContext } from '../../model/component.ts';
 import { diskClaims, isRule } from '../../model/disks.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -13,6 +14,7 @@ import { delegated } from '../../resources/delegated.ts';
 import type { DelegatedDesired } from '../../resources/delegated.ts';
 import { DISK_FUNCTIONS } from '../../resources/disk-scripts.ts';
 import { directory } from '../../resources/file.ts';
+import { diskMetrics } from './disk-metrics.ts';
 import { DISKS_SECRET, NODE, SERVER_UNITS, STATE } from './layout.ts';
 import { ringManager } from './rings.ts';
 
@@ -39,6 +41,11 @@ export function diskResources(ctx: HostContext): readonly Resource[] {
       fileSystem(disk, uuidOf(ctx, disk), { claimed, siblings }),
     ]),
   ];
+}
+
+export function measuredDisks(ctx: HostContext): readonly Resource[] {
+  const names = disksHere(ctx).map(({ name }) => name);
+  return isMeasured(ctx.cluster) ? diskMetrics(ctx, names) : [];
 }
 
 export function disksHealth(ctx: HostContext): HealthCheck {

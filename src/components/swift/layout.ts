@@ -2,6 +2,7 @@
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
+import { STORE_UNITS } from '../shared/object-store.ts';
 
 export const NAME = 'swift';
 export const NODE = '/srv/node';
@@ -12,7 +13,6 @@ export type Kind = (typeof KINDS)[number];
 
 /** Not the usual 6200 to 6202, which RabbitMQ's streams and the consoles of instances may take. */
 export const SERVER_PORTS: Readonly<Record<Kind, number>> = { object: 8200, container: 8201, account: 8202 };
-export const API_PORT = 8080;
 /** Horizon has 8080 on the hosts. */
 export const PROXY_PORT = 8090;
 export const RSYNC_PORT = 873;
@@ -24,7 +24,7 @@ export const HASH_SECRET = 'swift/hash-suffix';
 export const DISKS_SECRET = 'swift/disks';
 export const RINGS_SECRET = 'swift/rings';
 
-export const PROXY_UNIT = 'swift-proxy';
+export const PROXY_UNIT = STORE_UNITS.swift;
 export const SERVER_UNITS = KINDS.map((kind) => `swift-${kind}`);
 
 /** Background daemons of a storage host, with the configuration file of each. */

@@ -17,6 +17,7 @@ export const EN_COMPONENTS: Readonly<Record<string, string>> = {
   'ovn-central': 'OVN databases',
   cinder: 'Cinder (volumes)',
   swift: 'Swift (objects)',
+  radosgw: 'RADOS Gateway (objects)',
   heat: 'Heat (orchestration)',
   horizon: 'Horizon (dashboard)',
   'ceph-mon': 'Ceph monitors',

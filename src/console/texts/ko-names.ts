@@ -19,6 +19,8 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   'ovn-host': 'OVN 컨트롤러',
   cinder: 'Cinder (볼륨)',
   'cinder-lvm': 'LVM의 볼륨',
+  radosgw: 'RADOS 게이트웨이 (오브젝트)',
+  'radosgw-pools': 'RADOS 게이트웨이 풀',
   swift: 'Swift (오브젝트)',
   'swift-disks': 'Swift 디스크',
   'swift-rings': 'Swift 링',
@@ -106,6 +108,7 @@ export const KO_DRILLS: Readonly<Record<string, string>> = {
   'network-lossy': '서버 한 대의 패킷 손실',
   'neutron-api-restarted': '서버 한 대의 Neutron 재시작',
   'nova-conductor-killed': 'Nova conductor 강제 종료',
+  'object-host-off': '오브젝트 스토리지 서버의 전원 차단',
   'ovn-leader-killed': 'OVN 데이터베이스 리더 강제 종료',
   'ovs-restarted': '인스턴스가 쓰는 Open vSwitch 재시작',
   'power-cut-staggered': '모든 서버의 전원이 하나씩 차단됨',
@@ -159,4 +162,23 @@ export const KO_EVACUATION = {
   onHost: '실행 중인 인스턴스가 중단됩니다:',
   onHosts: '각 서버에 장애가 날 때 그 서버에서 실행 중인 인스턴스:',
   unknown: (why: string): string => `클라우드가 응답하지 않아 스펙만으로 인스턴스를 예측합니다: ${why}`,
+};
+
+/** By the name of a probe. */
+export const KO_WITHOUT = {
+  'http-get': '페이지를 열 수 없었던 시간',
+  'token-validate': '로그인이 인정되지 않은 시간',
+  'token-issue': '로그인할 수 없었던 시간',
+  'mariadb-set': '쓸 수 없었던 시간',
+  'rabbitmq-publish': '서비스끼리 통신하지 못한 시간',
+  'instance-ping': '인스턴스에 닿지 않은 시간',
+  'instance-tcp': '인스턴스 연결이 멈춘 시간',
+  'instance-between': '인스턴스끼리 닿지 않은 시간',
+  'instance-disk': '인스턴스가 디스크에 쓰지 못한 시간',
+  'instance-records': '서버의 마지막 인스턴스가 멈춘 시간',
+  'instance-boot': '인스턴스를 시작할 수 없었던 시간',
+  'dashboard-session': '대시보드를 쓸 수 없었던 시간',
+  'desktop-echo': '데스크톱 화면이 끊긴 시간',
+  'object-set': '오브젝트를 쓰고 읽을 수 없었던 시간',
+  control: '측정하는 컴퓨터가 멈춘 시간',
 };

@@ -1,7 +1,7 @@
 // The console in Korean.
 import { KO_DESKTOPS } from './desktops.ts';
 import type { Texts } from './en.ts';
-import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS, KO_EVACUATION } from './ko-names.ts';
+import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS, KO_EVACUATION, KO_WITHOUT } from './ko-names.ts';
 
 /** `1.3초`, `2분 23초`, `4시간 5분` */
 function duration(seconds: number): string {
@@ -373,22 +373,7 @@ export const KO: Texts = {
     range: (low, high) => `${low} ~ ${high}`,
     lostWrites: (count) => `쓰기 ${count}건이 사라졌음`,
     trend: (runs) => `${runs}회`,
-    without: {
-      'http-get': '페이지를 열 수 없었던 시간',
-      'token-validate': '로그인이 인정되지 않은 시간',
-      'token-issue': '로그인할 수 없었던 시간',
-      'mariadb-set': '쓸 수 없었던 시간',
-      'rabbitmq-publish': '서비스끼리 통신하지 못한 시간',
-      'instance-ping': '인스턴스에 닿지 않은 시간',
-      'instance-tcp': '인스턴스 연결이 멈춘 시간',
-      'instance-between': '인스턴스끼리 닿지 않은 시간',
-      'instance-disk': '인스턴스가 디스크에 쓰지 못한 시간',
-      'instance-records': '서버의 마지막 인스턴스가 멈춘 시간',
-      'instance-boot': '인스턴스를 시작할 수 없었던 시간',
-      'dashboard-session': '대시보드를 쓸 수 없었던 시간',
-      'desktop-echo': '데스크톱 화면이 끊긴 시간',
-      control: '측정하는 컴퓨터가 멈춘 시간',
-    },
+    without: KO_WITHOUT,
   },
 
   map: {

@@ -48,6 +48,7 @@ import networkHostOff from './network-host-off.ts';
 import networkLossy from './network-lossy.ts';
 import neutronApiRestarted from './neutron-api-restarted.ts';
 import novaConductorKilled from './nova-conductor-killed.ts';
+import objectHostOff from './object-host-off.ts';
 import ovnLeaderKilled from './ovn-leader-killed.ts';
 import ovsRestarted from './ovs-restarted.ts';
 import powerCutStaggered from './power-cut-staggered.ts';
@@ -117,6 +118,7 @@ export const DRILLS = [
   networkLossy,
   neutronApiRestarted,
   novaConductorKilled,
+  objectHostOff,
   ovnLeaderKilled,
   ovsRestarted,
   powerCutStaggered,
@@ -187,6 +189,7 @@ export type DrillId =
   | 'network-lossy'
   | 'neutron-api-restarted'
   | 'nova-conductor-killed'
+  | 'object-host-off'
   | 'ovn-leader-killed'
   | 'ovs-restarted'
   | 'power-cut-staggered'

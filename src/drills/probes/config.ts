@@ -4,6 +4,7 @@
 import type { HttpTrust } from '../../net/http.ts';
 import type { AmqpTarget } from '../../net/amqp.ts';
 import type { MysqlTarget } from '../../net/mysql.ts';
+import type { Login } from '../../openstack/session.ts';
 import type { PortalLogin } from '../../net/portal.ts';
 import type { DesktopRef } from '../../model/portal.ts';
 import type { QueueAdmin } from '../queue-account.ts';
@@ -65,6 +66,7 @@ export type ProbeConfig =
   | (Timing & { readonly probe: 'instance-disk'; readonly command: readonly [string, ...string[]] })
   | (Timing & { readonly probe: 'instance-records'; readonly recorders: readonly Recorder[] })
   | (Timing & ProbedDesktop & { readonly probe: 'desktop-echo' })
+  | (HttpTiming & { readonly probe: 'object-set'; readonly account: Login; readonly run: string })
   | (Timing & { readonly probe: 'control'; readonly host: string; readonly port: number });
 
 export type ProbeProcessConfig =
@@ -93,6 +95,7 @@ export function describeProbe(config: ProbeConfig): string {
   if (config.probe === 'dashboard-session') return `open a page of the dashboard at ${config.url}, logged in once`;
   if (config.probe === 'desktop-echo')
     return `press a key on a desktop at ${config.login.origin} and see its effect, logged in once`;
+  if (config.probe === 'object-set') return 'write an object and read an earlier one through the public VIP';
   if ('login' in config) {
     const does = config.probe === 'token-validate' ? 'validate a token' : 'log in with a password';
     return `${does} at ${config.login.url}`;
@@ -128,6 +131,8 @@ export interface ProbeTargets {
   };
   /** Absent where there is none. */
   readonly dashboard?: { readonly url: string; readonly trust: HttpTrust };
+  /** Absent where there is no object store. */
+  readonly objects?: { readonly account: Login; readonly trust: HttpTrust };
   /** Absent where none was made. */
   readonly instance?: {
     readonly floatingAddress: string;
@@ -165,6 +170,7 @@ export const PERIOD_MS: Readonly<Record<ProbeName, number>> = {
   'instance-boot': 30_000,
   'dashboard-session': 1500,
   'desktop-echo': 400,
+  'object-set': 400,
   control: 20,
 };
 
@@ -214,6 +220,7 @@ export function probeConfigs(targets: ProbeTargets, run: string, queueLeader?: s
     ...recordsConfig(targets, run),
     ...dashboardConfig(targets),
     ...desktopConfig(targets),
+    ...objectConfig(targets, run),
   ];
   return all;
 }
@@ -278,6 +285,13 @@ function dashboardConfig({ dashboard, login }: ProbeTargets): readonly ProbeConf
 function desktopConfig({ instance }: ProbeTargets): readonly ProbeConfig[] {
   if (instance?.desktop === undefined) return [];
   return [{ probe: 'desktop-echo', ...instance.desktop, periodMs: PERIOD_MS['desktop-echo'], deadlineMs: 2000 }];
+}
+
+function objectConfig({ objects }: ProbeTargets, run: string): readonly ProbeConfig[] {
+  if (objects === undefined) return [];
+  const periodMs = PERIOD_MS['object-set'];
+  // Swift waits 0.5 s for each connection to a dead storage host, and a write needs two.
+  return [{ probe: 'object-set', ...objects, run, connection: 'fresh', periodMs, deadlineMs: 3000 }];
 }
 
 const ASK_KEYSTONE: readonly ProbeName[] = ['http-get', 'token-validate', 'token-issue'];

@@ -9,12 +9,14 @@ import { networkErrorKind } from '../../net/net-error.ts';
 import { logInToPortal } from '../../net/portal.ts';
 import { tcpConnects } from '../../net/tcp.ts';
 import { logInToDashboard } from '../../openstack/dashboard.ts';
+import { openSession } from '../../openstack/session.ts';
 import type { ProbeConfig, ProbeLine, ProbeProcessConfig } from './config.ts';
 import { desktopEcho } from './desktop-echo.ts';
 import { diskWrites } from './disk-writes.ts';
 import { instanceBoots } from './instance-boots.ts';
 import { readPings } from './instance-pings.ts';
 import { getVersion, issueToken, validateToken, type Outcome } from './keystone.ts';
+import { objectSet } from './object-set.ts';
 import { openLoop } from './open-loop.ts';
 import { startPings } from './outside-pings.ts';
 import { queueSet, type QueueConfig } from './queue-set.ts';
@@ -139,7 +141,9 @@ async function prepare(config: ProbeConfig, index: number, io: Probing): Promise
   if (config.probe === 'rabbitmq-publish') return prepareQueue(config, index, io);
   if (config.probe === 'instance-between' || config.probe === 'instance-ping') return preparePings(config, index, io);
   const { ask, close } =
-    config.probe === 'instance-records' ? prepareRecords(config, index, io) : await prepareAsking(config, io.clock);
+    config.probe === 'instance-records' || config.probe === 'object-set'
+      ? await prepareRecords(config, index, io)
+      : await prepareAsking(config, io.clock);
   return {
     periodMs: config.periodMs,
     close,
@@ -181,12 +185,18 @@ interface Asking {
   readonly close: () => Promise<void>;
 }
 
-function prepareRecords(
-  config: Extract<ProbeConfig, { probe: 'instance-records' }>,
+type Records = 'instance-records' | 'object-set';
+
+async function prepareRecords(
+  config: Extract<ProbeConfig, { probe: Records }>,
   index: number,
   io: Probing,
-): Asking {
-  const records = volumeRecords(config.recorders, io.clock);
+): Promise<Asking> {
+  const { clock } = io;
+  const records =
+    config.probe === 'object-set'
+      ? await objectSet(await openSession(httpClient({ ...config, clock }), config.account), config.run, clock)
+      : volumeRecords(config.recorders, clock);
   return {
     ask: () => records.ask(config.deadlineMs),
     close: async () => io.writer.write(['records', index, await records.settle()]),
@@ -194,7 +204,7 @@ function prepareRecords(
 }
 
 async function prepareAsking(
-  config: Exclude<ProbeConfig, { probe: 'mariadb-set' | 'rabbitmq-publish' | Pings | 'instance-records' }>,
+  config: Exclude<ProbeConfig, { probe: 'mariadb-set' | 'rabbitmq-publish' | Pings | Records }>,
   clock: Clock,
 ): Promise<Asking> {
   const { deadlineMs } = config;

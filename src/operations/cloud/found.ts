@@ -191,11 +191,13 @@ function quotas(raw: RawCloud, names: Names): readonly FoundObject[] {
   return [...raw.computeQuotas.keys()].flatMap((id) => {
     const key = names.project.get(id);
     if (key === undefined) return [];
+    const objectStorage = raw.objectQuotas.get(id);
     const fields = {
       ...limits(QUOTAS.compute, raw.computeQuotas.get(id)),
       ...limits(QUOTAS.volume, raw.volumeQuotas.get(id)),
       // Absent from the list: the defaults, whatever they are.
       ...limits(QUOTAS.network, network.get(id)),
+      ...(objectStorage !== undefined && { objectStorage }),
     };
     return [{ kind: 'quota' as const, key, id, made: false, fields }];
   });

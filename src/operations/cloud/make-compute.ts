@@ -3,6 +3,7 @@
 import { namesIn, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { FieldChange, WantedObject } from '../../model/cloud-objects.ts';
 import { HastackError } from '../../model/error.ts';
+import { setAccountQuota } from '../../openstack/object-accounts.ts';
 import { removeSetting } from '../../openstack/owned.ts';
 import type { Service } from '../../openstack/session.ts';
 import { QUOTAS } from './found.ts';
@@ -146,6 +147,7 @@ export const quotaMaker: Maker = {
   // One limit of it: what everybody has counts again, also below what is in use.
   remove: async (making, { id, key }) => {
     const limit = ownName(key);
+    if (limit === 'objectStorage') return setAccountQuota(making, id, -1);
     const service = QUOTA_SERVICES.find((each) => limit in QUOTAS[each]) ?? 'compute';
     const { path, body } = quotaPlace(service, id);
     const everybody = `${service} GET ${path}/${service === 'network' ? 'default' : 'defaults'}` as const;
@@ -172,5 +174,7 @@ async function setQuota(making: Making, object: WantedObject, fields: readonly F
     // oxlint-disable-next-line no-await-in-loop
     if (Object.keys(limits).length > 0) await send(making, `${service} PUT ${path}`, { [body]: limits });
   }
+  const mib = fields.find(({ field }) => field === 'objectStorage')?.to;
+  if (typeof mib === 'number') await setAccountQuota(making, project, mib);
   return namesIn(object.key).join('/');
 }

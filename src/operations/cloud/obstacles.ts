@@ -1,6 +1,8 @@
 // What stands in the way of deleting an object, read before the first deletion: who else uses it, and what a service
 // would refuse after part of it is already gone. Changes nothing. blocked.ts decides what follows for the plan.
+import { plural } from '../../lib/text.ts';
 import type { FoundObject, ObjectKind } from '../../model/cloud-objects.ts';
+import { readAccount } from '../../openstack/object-accounts.ts';
 import { imagesOf } from './inhabitants.ts';
 import { send } from './maker.ts';
 import type { Making } from './maker.ts';
@@ -82,8 +84,17 @@ async function inProject(reader: Reader, id: string): Promise<readonly Obstacle[
   return [
     ...(project.options?.immutable === true ? [{ text: 'it is immutable in Keystone', goesWith: [] }] : []),
     ...children.map(({ name }) => ({ text: `it has the child project ${name}`, goesWith: [] })),
+    ...(await inObjectStore(reader, id)),
     ...used.flat().filter(({ goesWith }) => !goesWith.includes(id)),
   ];
+}
+
+/** hastack deletes no objects of users. Without their project they would keep their space, and public ones stay public. */
+async function inObjectStore(reader: Reader, project: string): Promise<readonly Obstacle[]> {
+  const { containers = 0, objects = 0 } = (await readAccount(reader, project)) ?? {};
+  if (containers === 0) return [];
+  const held = `${plural(containers, 'container')} with ${plural(objects, 'object')}`;
+  return [{ text: `its object storage (AUTH_${project}) has ${held}`, goesWith: [] }];
 }
 
 async function foreignInterfaces(reader: Reader, router: Owned): Promise<readonly Obstacle[]> {

@@ -1,6 +1,7 @@
 // What the services say there is, as they say it: a few lists, read at the same time, and what only can be asked for one
 // project, user or group, for those that somebody wants to know of.
 import { limiter } from '../../lib/limit.ts';
+import { readAccount } from '../../openstack/object-accounts.ts';
 import { listAll } from '../../openstack/pages.ts';
 import type { Service, Session } from '../../openstack/session.ts';
 
@@ -137,6 +138,8 @@ export interface RawCloud extends RawLists {
   /** By project, user, group, flavor. */
   readonly computeQuotas: ReadonlyMap<string, Limits>;
   readonly volumeQuotas: ReadonlyMap<string, Limits>;
+  /** MiB. */
+  readonly objectQuotas: ReadonlyMap<string, number | undefined>;
   readonly keyPairs: ReadonlyMap<string, readonly { readonly name: string; readonly public_key: string }[]>;
   readonly members: ReadonlyMap<string, readonly Named[]>;
   readonly access: ReadonlyMap<string, readonly string[]>;
@@ -181,10 +184,11 @@ export async function readRaw({ session, tag, lists, wanted, signal }: ReadInput
     };
   const apart = lists.flavors.filter((flavor) => !flavor['os-flavor-access:is_public']).map(({ id }) => id);
   const queries = [`tags=${encodeURIComponent(tag)}`, ...wanted.instances.map((id) => `project_id=${id}`)];
-  const [servers, computeQuotas, volumeQuotas, keyPairs, members, access] = await Promise.all([
+  const [servers, computeQuotas, volumeQuotas, objectQuotas, keyPairs, members, access] = await Promise.all([
     each(queries, async (query) => list<RawInstance>('compute', `/servers/detail?all_tenants=1&${query}`, 'servers')),
     each(wanted.quotas, quota('compute')),
     each(wanted.quotas, quota('volume')),
+    each(wanted.quotas, async (id) => (await limit(() => readAccount({ session, signal }, id)))?.quota),
     each(wanted.keyPairs, async (id) => {
       const found = await list<{ readonly keypair: { readonly name: string; readonly public_key: string } }>('compute', `/os-keypairs?user_id=${id}`, 'keypairs');
       return found.map(({ keypair }) => keypair);
@@ -196,7 +200,7 @@ export async function readRaw({ session, tag, lists, wanted, signal }: ReadInput
     }),
   ]); // prettier-ignore
   const instances = [...new Map([...servers.values()].flat().map((server) => [server.id, server])).values()];
-  return { ...lists, instances, computeQuotas, volumeQuotas, keyPairs, members, access };
+  return { ...lists, instances, computeQuotas, volumeQuotas, objectQuotas, keyPairs, members, access };
 }
 
 export type List = <T>(service: Service, path: string, key: string) => Promise<readonly T[]>;

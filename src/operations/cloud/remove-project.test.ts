@@ -7,6 +7,7 @@ import type { FakeCloud } from '../testing/fake-cloud.ts';
 import { insert, table } from '../testing/fake-state.ts';
 import { fastClock, settingsFor } from '../testing/verify-bench.ts';
 import { markOf } from './mark.ts';
+import { obstaclesTo } from './obstacles.ts';
 import { removeProject } from './remove-project.ts';
 
 let cloud: FakeCloud;
@@ -59,4 +60,23 @@ it('deletes stacks as a temporary member, and stops before anything else when He
     .filter(([{ method, url }]) => method === 'DELETE' && url.includes('/stacks/'))
     .map(([{ headers }]) => cloud.state.tokens.get(headers?.['x-auth-token'] ?? '')?.user.name);
   expect(deleters).toEqual([`hastack-cleanup-${id}`, `hastack-cleanup-${id}`]);
+}, 60_000);
+
+it('keeps a project that has containers, with all that is in it', async () => {
+  const mark = markOf('campus');
+  const { id } = insert(cloud.state, 'projects', { name: 'old', tags: [mark.tag] });
+  insert(cloud.state, 'containers', { name: 'theses', project_id: id });
+  insert(cloud.state, 'objects', { name: 'draft', container: 'theses', project_id: id });
+  insert(cloud.state, 'volumes', { name: 'data', project_id: id });
+  const client = httpClient({ clock: fastClock, connection: 'fresh' });
+  const login = settingsFor(cloud).admin;
+  const making = { session: await openSession(client, login), mark, clock: fastClock, signal: undefined };
+  const found = { kind: 'project', key: 'Default/old', id, made: true, fields: {} } as const;
+  const removal = removeProject(making, { client, login, emit: () => undefined }, found);
+  await expect(removal).rejects.toThrow(/has the container "theses"/);
+  expect(cloud.left()).toEqual(expect.arrayContaining(['volumes data', 'objects draft', 'projects old']));
+
+  for (const user of table(cloud.state, 'users').values()) user['reseller'] = true;
+  const obstacles = await obstaclesTo({ mark, session: await openSession(client, login) }, found);
+  expect(obstacles.map(({ text }) => text)).toContain(`its object storage (AUTH_${id}) has 1 container with 1 object`);
 }, 60_000);

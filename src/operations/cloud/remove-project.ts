@@ -2,9 +2,12 @@
 import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import { objectName } from '../../model/cloud-objects.ts';
 import type { FoundObject } from '../../model/cloud-objects.ts';
+import { HastackError } from '../../model/error.ts';
 import type { Emit } from '../../model/event.ts';
 import { assertOwned } from '../../openstack/owned.ts';
+import { errorText } from '../verify/error-text.ts';
 import { deleteProject, emptyProject, enterProject } from '../verify/sweep.ts';
+import type { Where } from '../verify/sweep-kinds.ts';
 import type { Entry } from '../verify/sweep.ts';
 import type { Making } from './maker.ts';
 
@@ -22,6 +25,8 @@ export async function removeProject(
   let told = started;
   await assertOwned(admin, { kind: 'project', id, owner: { mark }, signal });
   const session = await enterProject({ client, login, admin, project: id, signal });
+  const where = { admin, session, projectId: id, signal };
+  await assertNoContainers(where, name, emit);
   await waitUntil({
     clock,
     deadlineMs: EMPTY_MS,
@@ -30,7 +35,7 @@ export async function removeProject(
     what: `the ${name} to be empty`,
     hint: 'remove by hand what stays',
     probe: async (stop) => {
-      const left = await emptyProject({ admin, session, projectId: id, signal: stop });
+      const left = await emptyProject({ ...where, signal: stop });
       if (left.length === 0) return ready(undefined);
       const now = clock.monotonic();
       if (now - told >= TELL_EVERY_MS) {
@@ -45,5 +50,25 @@ export async function removeProject(
       return notYet(left.join(', '));
     },
   });
+  // Its instances could write until now.
+  await assertNoContainers(where, name, () => undefined);
   await deleteProject({ admin, projectId: id, owner: { mark }, signal });
+}
+
+/** As a member, so that it also holds for an object store in which the plan could not look. */
+async function assertNoContainers({ admin, session, projectId, signal }: Where, name: string, emit: Emit) {
+  if (!session.has('object')) return;
+  const call = { path: '?format=json&limit=1', signal };
+  const [first] =
+    (await session.request<readonly { readonly name: string }[] | undefined>('object', call).catch((error: unknown) => {
+      // Somebody else's object store may not admit members at all.
+      if (admin.opensAccounts === true) throw error;
+      emit({ event: 'warning', message: `${name} may leave objects behind: ${errorText(error)}` });
+    })) ?? [];
+  if (first === undefined) return;
+  throw new HastackError({
+    code: 'refused',
+    message: `${name} was not removed: its object storage (AUTH_${projectId}) has the container ${JSON.stringify(first.name)}`,
+    hint: 'save and delete its containers (docs/guide/object-storage.md)',
+  });
 }

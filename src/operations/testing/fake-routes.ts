@@ -24,10 +24,11 @@ function tokens(asked: Asked): Answer {
   }
   const token = randomUUID();
   asked.state.tokens.set(token, { user: row, project: into });
+  const roles = row['reseller'] === true ? [{ name: 'ResellerAdmin' }] : [];
   return {
     status: 201,
     headers: { 'x-subject-token': token },
-    body: { token: { user: { id: row.id }, project: { id: into.id }, catalog: catalogue(asked.state, into) } },
+    body: { token: { user: { id: row.id }, project: { id: into.id }, roles, catalog: catalogue(asked.state, into) } },
   };
 }
 

@@ -1,4 +1,4 @@
-// Swift in the fake cloud: a token opens only the account of its project, and a container with objects stays.
+// Swift in the fake cloud: only a reseller opens the accounts of other projects, and a container with objects stays.
 import { insert, Refusal, table } from './fake-state.ts';
 import type { Answer, Asked, Handler, Row } from './fake-state.ts';
 
@@ -8,6 +8,7 @@ const OBJECT = `${CONTAINER}/([^/]+)`;
 
 export const SWIFT_ROUTES: readonly (readonly [string, Handler])[] = [
   [`GET ${ACCOUNT}`, (asked, account) => ({ status: 200, body: rowsOf(asked, 'containers', account) })],
+  [`HEAD ${ACCOUNT}`, (asked, account) => ({ status: 204, headers: headersOf(asked, account) })],
   [`PUT ${CONTAINER}`, (asked, account, name) => put(asked, 'containers', { project_id: account, name })],
   [`GET ${CONTAINER}`, (asked, account, name) => ({ status: 200, body: objectsIn(asked, account, name) })],
   [
@@ -34,8 +35,14 @@ export const SWIFT_ROUTES: readonly (readonly [string, Handler])[] = [
 ];
 
 function rowsOf({ who, state }: Asked, name: string, account: string): readonly Row[] {
-  if (who?.project.id !== account) throw new Refusal(403, 'the account of another project');
+  if (who?.project.id !== account && who?.user['reseller'] !== true)
+    throw new Refusal(403, 'the account of another project');
   return [...table(state, name).values()].filter((row) => row.project_id === account);
+}
+
+function headersOf(asked: Asked, account: string): Readonly<Record<string, string>> {
+  const count = (name: string): string => String(rowsOf(asked, name, account).length);
+  return { 'x-account-container-count': count('containers'), 'x-account-object-count': count('objects') };
 }
 
 function put(asked: Asked, name: string, row: Partial<Row> & Pick<Row, 'name' | 'project_id'>): Answer {

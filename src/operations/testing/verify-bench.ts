@@ -26,7 +26,7 @@ export const fastClock: Clock = {
   sleep: (ms, signal) => systemClock.sleep(ms / FASTER, signal),
 };
 
-const ALL_DEPLOYED = ['keystone', 'glance', 'nova', 'neutron', 'cinder', 'heat', 'swift', 'horizon'] as const;
+const ALL_DEPLOYED = ['keystone', 'glance', 'nova', 'neutron', 'cinder', 'heat', 'object-store', 'horizon'] as const;
 
 export function settingsFor(cloud: FakeCloud, changed: Partial<VerifySettings> = {}): VerifySettings {
   return {
@@ -87,7 +87,7 @@ export async function verifyFake(cloud: FakeCloud, options: Options = {}) {
               client,
               clock,
               admin: settings.admin,
-              hasSwift: settings.services.has('swift'),
+              hasObjectStore: settings.services.has('object-store'),
               which: (run) => run === settings.runId,
               deadlineMs: options.sweepMs ?? 240_000,
             }),

@@ -13,7 +13,7 @@ import { verifyName } from './names.ts';
 
 export interface VerifySettings {
   readonly runId: string;
-  /** Ids of deployed services, as the spec names them. */
+  /** Ids of deployed services, as the spec names them, and `object-store` for either of the two. */
   readonly services: ReadonlySet<string>;
   readonly admin: Login;
   /** Of the user the verification makes. */

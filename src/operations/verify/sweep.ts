@@ -21,8 +21,8 @@ export interface SweepOptions {
   readonly client: HttpClient;
   readonly clock: Clock;
   readonly admin: Login;
-  /** The spec has Swift. An object store that is only in the catalogue is somebody else's, and is not asked. */
-  readonly hasSwift: boolean;
+  /** The spec has an object store. One that is only in the catalogue is somebody else's, and is not asked. */
+  readonly hasObjectStore: boolean;
   /** Whose things go. */
   readonly which: (runId: string) => boolean;
   readonly deadlineMs: number;
@@ -97,7 +97,7 @@ async function removeProject(
   const where = { admin, session, projectId: project.id, signal };
   const found = [
     ...(await emptyProject(where)),
-    ...(options.hasSwift ? await findAll({ kind: CONTAINERS, ours: () => true, remove: true }, where) : []),
+    ...(options.hasObjectStore ? await findAll({ kind: CONTAINERS, ours: () => true, remove: true }, where) : []),
   ];
   if (found.length > 0) return found;
   // Its temporary user goes first: should the project stay, the next pass enters it again.

@@ -241,7 +241,7 @@ describe('a run that does not reach its end', () => {
     const { runId, admin } = settingsFor(cloud);
     const clock = { ...fastClock, now: () => Date.UTC(2026, 0, 2, 3, 30) };
     const client = httpClient({ clock, connection: 'fresh' });
-    const options = { client, clock, admin, hasSwift: true, deadlineMs: 240_000, all: false };
+    const options = { client, clock, admin, hasObjectStore: true, deadlineMs: 240_000, all: false };
     expect(await removeLeftovers({ ...options, died: undefined })).toMatchObject({ removed: [], leftAlone: [runId] });
     expect(cloud.left().length).toBeGreaterThan(10);
     const later = { ...clock, now: () => Date.UTC(2026, 0, 2, 4, 5) };
@@ -265,7 +265,7 @@ describe('a run that does not reach its end', () => {
       client,
       clock: fastClock,
       admin,
-      hasSwift: true,
+      hasObjectStore: true,
       deadlineMs: 1000,
       all: false,
       died: undefined,

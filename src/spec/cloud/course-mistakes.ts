@@ -9,6 +9,7 @@ import { rosterFix } from '../schema/students.ts';
 import { OPENSTACK_SERVICES } from '../services.ts';
 import { IDLE_USER } from '../services/desktops.ts';
 import { PROBE_USER } from '../services/keystone.ts';
+import { RADOSGW_USER } from '../services/radosgw.ts';
 import { SWIFT_USER } from '../services/swift.ts';
 import { isDate } from './courses.ts';
 import { DEFAULT_DOMAIN } from './objects.ts';
@@ -18,6 +19,7 @@ export const SYSTEM_USERS = new Set([
   'admin',
   PROBE_USER,
   SWIFT_USER,
+  RADOSGW_USER,
   IDLE_USER,
   ...OPENSTACK_SERVICES.map(({ name }) => name),
 ]);

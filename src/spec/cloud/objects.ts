@@ -151,7 +151,12 @@ interface Project {
 
 function projectObjects(spec: CloudSpec, project: Project, { domains, edges }: Around): readonly Unplaced[] {
   const { path, key, domain, content } = project;
-  const quota = { ...spec.quota, ...content.quota };
+  const limits = { ...spec.quota, ...content.quota };
+  // The object store's quota is compared in whole MiB.
+  const quota = {
+    ...limits,
+    ...(limits.objectStorage !== undefined && { objectStorage: Math.ceil(limits.objectStorage) }),
+  };
   const role = (kind: 'user' | 'group', people: ProjectSpec['users']): readonly Unplaced[] =>
     Object.entries(people ?? {}).flatMap(([person, roles]) =>
       [roles].flat().map((name) => {

@@ -235,6 +235,7 @@ function quotaOf(quota: FoundObject | undefined): Readonly<Record<string, Value 
   return Object.fromEntries(
     Object.entries(quota?.fields ?? {}).flatMap(([name, limit]) => {
       if (limit === null) return [];
+      if (name === 'objectStorage') return [[name, limit === -1 ? limit : (size(limit) ?? '0M')]];
       return [[name, name === 'ram' && limit !== -1 ? (size(limit) ?? 0) : limit]];
     }),
   );

@@ -1,13 +1,14 @@
 // Every Glance host must reach every image. Files on several hosts do not do that: an image is on the host that it was
 // uploaded through, and two of three requests do not find it.
 import type { Cluster } from '../../model/cluster.ts';
+import { objectStoreOf } from '../../model/object-store.ts';
 import { own } from '../lookup.ts';
 import type { Hit } from './rule.ts';
 import { membersOf, specRule } from './rule.ts';
 import { nfsFault } from './wording.ts';
 
 /** Stores that this version deploys. */
-const STORES = ['file', 'ceph', 'nfs'];
+const STORES = ['file', 'ceph', 'nfs', 'swift'];
 
 export default specRule({
   id: 'spec.image-store',
@@ -23,6 +24,11 @@ export default specRule({
     return storeFaults(cluster, hosts).map((fault) => ({ ...at, ...fault }));
   },
 });
+
+const WITHOUT_OBJECT_STORE = {
+  message: 'Images are to be in the store swift, but the cluster has no object store.',
+  remediation: 'Add swift: { devices: [...] } to services, or radosgw: true where there is Ceph.',
+};
 
 function storeFaults(cluster: Cluster, hosts: readonly string[]): readonly Pick<Hit, 'message' | 'remediation'>[] {
   const wanted = own(own(cluster.services, 'glance'), 'store');
@@ -45,6 +51,7 @@ function storeFaults(cluster: Cluster, hosts: readonly string[]): readonly Pick<
       },
     ];
   }
+  if (store === 'swift' && objectStoreOf(cluster) === undefined) return [WITHOUT_OBJECT_STORE];
   const unmounted = store === 'nfs' ? nfsFault(own(own(cluster.services, 'glance'), 'server')) : undefined;
   if (unmounted !== undefined) {
     return [

@@ -22,6 +22,7 @@ const NEEDS: Readonly<Record<string, readonly NetworkUse[]>> = {
   qdevice: ['internal'],
   exporters: ['internal'],
   swift: ['internal'],
+  radosgw: ['internal', 'storage'],
 };
 
 /** Without a network of their own copies go where replication goes. */

@@ -44,6 +44,7 @@ import promiseNotKept from './promise-not-kept.ts';
 import protectionOff from './protection-off.ts';
 import quorumDevice from './quorum-device.ts';
 import quorumMembership from './quorum-membership.ts';
+import radosgw from './radosgw.ts';
 import reserveRoom from './reserve-room.ts';
 import roleWithoutEffect from './role-without-effect.ts';
 import routerIdCollision from './router-id-collision.ts';
@@ -111,6 +112,7 @@ export const SPEC_RULES = [
   protectionOff,
   quorumDevice,
   quorumMembership,
+  radosgw,
   reserveRoom,
   roleWithoutEffect,
   routerIdCollision,
@@ -179,6 +181,7 @@ export type SpecRuleFile =
   | 'protection-off'
   | 'quorum-device'
   | 'quorum-membership'
+  | 'radosgw'
   | 'reserve-room'
   | 'role-without-effect'
   | 'router-id-collision'

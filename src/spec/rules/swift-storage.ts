@@ -40,7 +40,7 @@ const WITHOUT_DEVICES: Hit = {
   impact: 'It is left out: the cloud has no object storage.',
   message: 'Swift is named without devices.',
   remediation:
-    'Name the empty disks that it may format: swift: { devices: [/dev/disk/by-path/...] }, or write swift: false.',
+    'Name the empty disks that it may format: swift: { devices: [/dev/disk/by-path/...] }, or write swift: false. With Ceph, radosgw: true needs no disks.',
 };
 
 const WITHOUT_CACHE: Hit = {

@@ -20,19 +20,21 @@ const limit = z
   .optional()
   .meta({ title: 'a whole number, or -1 for no limit', examples: [10] });
 
+const sizeLimit = z
+  .union([value.size, z.literal(-1)])
+  .optional()
+  .meta({ title: 'a size with its unit (M, G, T), or -1 for no limit', examples: ['50G'] });
+
 const quota = z
   .strictObject({
     instances: limit,
     cores: limit,
-    ram: z
-      .union([value.size, z.literal(-1)])
-      .optional()
-      .describe('Memory of all its instances.')
-      .meta({ title: 'a size with its unit (M, G, T), or -1 for no limit', examples: ['50G'] }),
+    ram: sizeLimit.describe('Memory of all its instances.'),
     volumes: limit,
     gigabytes: limit.describe('Total size of volumes and snapshots.'),
     snapshots: limit,
     backups: limit,
+    objectStorage: sizeLimit.describe('Total size of its objects in Swift or the RADOS Gateway.'),
     networks: limit,
     subnets: limit,
     routers: limit,

@@ -16,7 +16,7 @@ export default service({
     store: z
       .enum(['file', 'nfs', 'glusterfs', 'ceph', 'swift', 'cinder'])
       .optional()
-      .describe('Where images are kept.'),
+      .describe('Where images are kept; `swift` is the object store, Swift or the RADOS Gateway.'),
     server: z.string().min(1).max(1024).optional().describe('Server and path of the store: `10.10.10.50:/glance`.'),
   },
   profiles: WORKERS,

@@ -30,6 +30,7 @@ import pacemaker from './pacemaker.ts';
 import placement from './placement.ts';
 import qdevice from './qdevice.ts';
 import rabbitmq from './rabbitmq.ts';
+import radosgw from './radosgw.ts';
 import swift from './swift.ts';
 import valkey from './valkey.ts';
 import vdiEdge from './vdi-edge.ts';
@@ -66,6 +67,7 @@ export const SERVICES = {
   placement,
   qdevice,
   rabbitmq,
+  radosgw,
   swift,
   valkey,
   'vdi-edge': vdiEdge,
@@ -103,6 +105,7 @@ export type ServiceName =
   | 'placement'
   | 'qdevice'
   | 'rabbitmq'
+  | 'radosgw'
   | 'swift'
   | 'valkey'
   | 'vdi-edge';

@@ -1,4 +1,4 @@
-// Users of Swift inside a lab: the stock `aws` client, and steady writes and reads through the public VIP.
+// Users of an object store inside a lab: the stock `aws` client, and steady writes and reads through the public VIP.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -19,8 +19,8 @@ export interface LoadSummary {
 export type Aws = (...words: readonly string[]) => Promise<string>;
 
 /** With a new access key of the client's user. It does not retry, and reads no configuration of this machine. */
-export async function awsClient(lab: Lab, openstack: StockClient): Promise<Aws> {
-  const { access, secret } = await openstack.json<Record<string, string>>('ec2 credentials create');
+export async function awsClient(lab: Lab, openstack: StockClient, project = 'admin'): Promise<Aws> {
+  const { access, secret } = await openstack.json<Record<string, string>>('ec2 credentials create --project', project);
   const env = {
     PATH: process.env['PATH'],
     AWS_ACCESS_KEY_ID: access,

@@ -30,7 +30,8 @@ function overridable(): ReadonlySet<string> {
   const pair = { drbd: { hosts: ['ctl1', 'ctl2'] }, mariadb: { hosts: ['ctl1', 'ctl2'] }, ...pacemaker };
   const monitored = { galera: controllers, exporters: controllers, monitoring: {} };
   const swift = { swift: { ...controllers, devices: ['/dev/sdb'] } };
-  for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, pair, monitored, swift]) {
+  const radosgw = { ceph: { ...controllers, devices: ['/dev/sdb'] }, radosgw: controllers };
+  for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, pair, monitored, swift, radosgw]) {
     const cluster = cloudCluster({ overrides: { all, hosts: {} }, services: { ...services, ...options } });
     const deployed = clusterComponents(cluster, COMPONENTS);
     desiredState(cluster, deployed, fakeIdentity(cluster, deployed));

@@ -35,10 +35,18 @@ const CLOUD: readonly RuleCase[] = [
   {
     rule: 'image-store',
     why: 'a store that nobody sets up',
+    edits: [['  keystone: {', '  glance: { store: cinder }\n  keystone: {']],
+    line: 'glance:',
+    says: /store cinder/,
+    follow: [['store: cinder', 'store: file, hosts: [ctl1]']],
+  },
+  {
+    rule: 'image-store',
+    why: 'images in an object store that is not there',
     edits: [['  keystone: {', '  glance: { store: swift }\n  keystone: {']],
     line: 'glance:',
-    says: /store swift/,
-    follow: [['store: swift', 'store: file, hosts: [ctl1]']],
+    says: /no object store/,
+    follow: [['  keystone: {', '  swift: { devices: [/dev/sdb] }\n  keystone: {']],
   },
   {
     rule: 'image-store',

@@ -15,9 +15,18 @@ describe('rules over a spec', () => {
   });
 
   it('are all tried here', () => {
-    const texts = ['topology', 'services', 'pacemaker', 'cloud', 'monitoring', 'site', 'swift', 'desktops', 'acme'].map(
-      (room) => readFileSync(new URL(`rules-${room}.test.ts`, import.meta.url), 'utf8'),
-    );
+    const texts = [
+      'topology',
+      'services',
+      'pacemaker',
+      'cloud',
+      'monitoring',
+      'site',
+      'swift',
+      'radosgw',
+      'desktops',
+      'acme',
+    ].map((room) => readFileSync(new URL(`rules-${room}.test.ts`, import.meta.url), 'utf8'));
     const tried = new Set(Array.from(texts.join('').matchAll(/rule: '([^']+)'/g), ([, rule]) => `spec.${rule ?? ''}`));
     expect(SPEC_RULES.map(({ id }) => id).filter((id) => !tried.has(id))).toEqual([]);
   });

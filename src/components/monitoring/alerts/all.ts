@@ -10,10 +10,11 @@ import { hosts } from './hosts.ts';
 import { itself } from './itself.ts';
 import { messaging } from './messaging.ts';
 import { mirror } from './mirror.ts';
+import { objects } from './objects.ts';
 import { pacemaker } from './pacemaker.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
-  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, desktops, care, itself].flatMap((alerts) =>
-    alerts(ctx),
+  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, objects, desktops, care, itself].flatMap(
+    (alerts) => alerts(ctx),
   );
 }

@@ -1,10 +1,11 @@
-// An object in Swift, written and read back by our user.
+// An object in the object store, written and read back by our user.
+import { OBJECT_STORE } from '../../../model/object-store.ts';
 import { need } from '../bench.ts';
 import type { VerifyStep } from '../step.ts';
 
 export const objectStep: VerifyStep = {
   name: 'object',
-  services: ['swift'],
+  services: [OBJECT_STORE],
   after: ['account'],
   deadlineSeconds: 120,
   act: async (bench, signal) => {

@@ -6,6 +6,7 @@ import type { Lab } from '../../../../src/lab/context.ts';
 import { guestImage } from '../../../../src/lab/guest-image.ts';
 import type { Fields, StockClient } from '../stock-client.ts';
 import { RESIDENT, type TenantState, tenantFile } from './state.ts';
+import { CONTAINER } from './stored-objects.ts';
 
 export interface Context {
   readonly lab: Lab;
@@ -83,6 +84,7 @@ export const OBJECTS: readonly TenantObject[] = [
     fields: ['stack_name', 'stack_status'],
     contents: async ({ client }) => client.json('volume show stack-data -c id -c status'),
   },
+  CONTAINER,
   { name: 'home', kind: 'network', create: 'network create home', fields: ['name', 'status', 'subnets'] },
   {
     name: 'subnet',

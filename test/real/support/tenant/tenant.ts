@@ -2,6 +2,7 @@
 // Tests of a whole cloud call `moveIn` first and `assertTenantIntact` last.
 import { isDeepStrictEqual } from 'node:util';
 import type { Lab } from '../../../../src/lab/context.ts';
+import { servicesOffered } from '../../../../src/model/object-store.ts';
 import { say } from '../lab-tools.ts';
 import { type Fields, type StockClient, stockClient } from '../stock-client.ts';
 import { createAccount } from './account.ts';
@@ -21,9 +22,10 @@ export function tenantClient(lab: Lab): StockClient {
 /** Creates the objects that were never created, except those named in `without`. It never repairs one. */
 export async function moveIn(lab: Lab, without: readonly string[] = []): Promise<void> {
   const state = (await loadState(lab)) ?? (await createAccount(lab));
+  const offered = servicesOffered(lab.cluster);
   const missing = OBJECTS.filter(
     ({ name, services = [] }) =>
-      !(name in state.expected) && !without.includes(name) && services.every((each) => each in lab.cluster.services),
+      !(name in state.expected) && !without.includes(name) && services.every((each) => offered.has(each)),
   );
   if (state.complete && missing.length === 0) return;
   state.complete = false;
