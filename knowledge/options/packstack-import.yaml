@@ -48,9 +48,6 @@ maps:
 rows:
   notes:
     - [SWIFT_INSTALL, 'yes', 'Swift, which needs empty disks: name them in services.swift.devices']
-    - [CEILOMETER_INSTALL, 'yes', 'Ceilometer, this version does not deploy it']
-    - [AODH_INSTALL, 'yes', 'Aodh, this version does not deploy it']
-    - [GNOCCHI_INSTALL, 'yes', 'Gnocchi, this version does not deploy it']
     - [PANKO_INSTALL, 'yes', 'Panko, which OpenStack has given up']
     - [SAHARA_INSTALL, 'yes', 'Sahara, which OpenStack has given up']
     - [TROVE_INSTALL, 'yes', 'Trove, this version does not deploy it']

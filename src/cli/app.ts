@@ -36,6 +36,7 @@ import { sshCommand } from './ssh.ts';
 import { stateRoutes } from './state/routes.ts';
 import { simulateCommand } from './simulate.ts';
 import { statusCommand } from './status.ts';
+import { usageCommand } from './usage.ts';
 import { verifyCommand } from './verify.ts';
 
 export interface AppSettings {
@@ -80,6 +81,7 @@ const GROUPS = {
     openstack: openstackCommand,
     ssh: sshCommand,
     cloud: cloudRoutes,
+    usage: usageCommand,
   },
   'BRING IT BACK': {
     recover: recoverCommand,

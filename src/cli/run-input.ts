@@ -4,6 +4,7 @@
 import { formatPosition } from '../model/error.ts';
 import { objectName, ownName } from '../model/cloud-objects.ts';
 import type { Cluster } from '../model/cluster.ts';
+import type { CourseNames } from '../model/usage.ts';
 import type { RunInput } from '../phases/run.ts';
 import { courseDay, hasUnreadRoster } from '../spec/cloud/courses.ts';
 import type { LoadedSpec } from '../spec/load.ts';
@@ -60,6 +61,7 @@ export async function prepareRun(call: Call<object>, request: Request): Promise<
       ...(await cloudOf(loaded, cluster, world)),
       specText: loaded.text,
       specFiles: loaded.specFiles,
+      courseNames: courseNamesOf(loaded),
       positionOf: loaded.positionOf,
       stateRoot,
       signal: world.interruptible(),
@@ -110,6 +112,7 @@ async function prepareLabRun(
       ...withoutFetched(await cloudOf(loaded, cluster, world), request.emit),
       specText: await world.files.read(request.spec),
       specFiles: loaded.specFiles,
+      courseNames: courseNamesOf(loaded),
       positionOf: loaded.positionOf,
       stateRoot,
       access: { ssh, knownHosts, bmc: await bmcAccess(lab) },
@@ -122,6 +125,12 @@ async function filesFor({ withoutFiles }: Request, cluster: Cluster, world: Worl
   if (withoutFiles !== true) return withSpecFiles(cluster, world);
   // Those that call the API need the CA; the others must work without its file.
   return { cluster: await withAcmeCa(cluster, world).catch(() => cluster) };
+}
+
+function courseNamesOf({ cloudFiles }: LoadedSpec): CourseNames {
+  const names = (kind: keyof CourseNames): readonly string[] =>
+    cloudFiles.flatMap(({ spec }) => Object.keys(spec[kind] ?? {}));
+  return { courses: names('courses'), projects: names('projects') };
 }
 
 /** What the cloud shall hold today: courses end. */

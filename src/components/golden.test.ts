@@ -42,6 +42,17 @@ const RADOSGW = sampleCluster({
   services: { ...sampleCluster().services, ceph: { hosts: CONTROLLERS, devices: ['/dev/sdb'] }, radosgw: {} },
 });
 
+const TELEMETRY = cloudCluster({
+  services: {
+    ...cloudCluster().services,
+    galera: { hosts: CONTROLLERS },
+    valkey: {},
+    gnocchi: {},
+    ceilometer: {},
+    aodh: {},
+  },
+});
+
 const CASES = [
   { name: 'ctl1', host: 'ctl1', folder: '', cluster: identity, wanted: () => true },
   // What a cloud has beyond an identity service, and what its endpoints make of the balancer.
@@ -52,6 +63,8 @@ const CASES = [
   { name: 'cmp1 with Neutron agents', host: 'cmp1', folder: 'ovs/cmp1/', cluster: AGENTS, wanted: ofNeutron },
   { name: 'ctl1 with Swift', host: 'ctl1', folder: 'swift/', cluster: SWIFT, wanted: ofSwift },
   { name: 'ctl1 with the RADOS Gateway', host: 'ctl1', folder: 'radosgw/', cluster: RADOSGW, wanted: ofRadosgw },
+  { name: 'ctl1 with telemetry', host: 'ctl1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
+  { name: 'cmp1 with telemetry', host: 'cmp1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
 ];
 
 function ofNeutron(component: string): boolean {
@@ -65,6 +78,11 @@ function ofSwift(component: string): boolean {
 
 function ofRadosgw(component: string): boolean {
   return component === 'radosgw' || component === 'haproxy';
+}
+
+/** Without the programs, which are copied as they are. */
+function ofTelemetry(component: string, path: string): boolean {
+  return /^(?:valkey|gnocchi|ceilometer|aodh|usage)/.test(component) && path.startsWith('/etc/');
 }
 
 function ofMonitoring(component: string): boolean {
@@ -91,7 +109,7 @@ describe.each(CASES)('rendered files of $name', ({ host, folder, cluster, wanted
 
   it('are the golden ones', async () => {
     for (const { component, desired } of files) {
-      if (desired.type !== 'file' || desired.secret || !wanted(component)) continue;
+      if (desired.type !== 'file' || desired.secret || !wanted(component, desired.path)) continue;
       await expect(desired.content).toMatchFileSnapshot(`./__golden__/${folder}${component}${desired.path}`);
     }
   });

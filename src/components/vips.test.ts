@@ -24,6 +24,9 @@ const cluster = cloudCluster({
     horizon: { vip: 'desk' },
     keystone: { vip: 'desk' },
     desktops: { vip: 'edge' },
+    valkey: {},
+    gnocchi: {},
+    aodh: {},
     swift: { devices: ['/dev/sdb'] },
   },
 });

@@ -10,6 +10,7 @@ import type { MaintenancePlan, Waiting } from './contract/maintenance.ts';
 import type { Effect, Now } from './contract/now.ts';
 import type { Proof } from './contract/proof.ts';
 import type { DrillOffer, LastTask, Task } from './contract/task.ts';
+import type { Usage } from './contract/usage.ts';
 import { frame, SCREENS } from './frame.ts';
 import type { ScreenName } from './frame.ts';
 import { mapSection, paintMap } from './map.ts';
@@ -35,6 +36,7 @@ import type { Child } from './view.ts';
 const SILENCE_MS = 12_000;
 const FEW_HAPPENINGS = 40;
 const PROOF_MS = 60_000;
+const USAGE_MS = 60_000;
 
 const page = {
   now: embedded('now') as Now,
@@ -43,6 +45,8 @@ const page = {
   link: undefined as string | undefined,
   instances: undefined as Catalogue | undefined,
   desktops: undefined as DesktopUse | undefined,
+  usage: undefined as Usage | undefined,
+  usageAskedAt: Number.NEGATIVE_INFINITY,
   evacuation: undefined as Evacuation | undefined,
   isAskingEvacuation: false,
   choice: NO_CHOICE,
@@ -167,6 +171,7 @@ function instances(texts: Texts): readonly Child[] {
   return instancesScreen({
     known,
     desktops: page.desktops,
+    usage: page.usage,
     choice,
     mayAct,
     texts,
@@ -207,6 +212,13 @@ async function refresh(): Promise<void> {
   // Not awaited: the instances do not depend on Prometheus.
   if (name === 'instances' && page.desktops?.state !== 'no-portal')
     void attempt('asked', async () => void (page.desktops = await ask<DesktopUse>('desktops')));
+  if (name === 'instances') askUsage();
+}
+
+function askUsage(): void {
+  if (page.usage?.state === 'not-kept' || clock() - page.usageAskedAt < USAGE_MS) return;
+  page.usageAskedAt = clock();
+  void attempt('asked', async () => void (page.usage = await ask<Usage>('usage')));
 }
 
 /** Not awaited: during an outage Nova can take long to answer, and the Health page must keep updating. */

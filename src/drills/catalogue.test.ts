@@ -91,6 +91,7 @@ const GOLDEN = [
   ['server-lost', 'host-power-off', undefined, undefined, `${RECORDS} mariadb-set desktop-echo`],
   ['storage-host-off', 'host-power-off', undefined, 'ctl1', 'instance-disk instance-ping'],
   ['two-controllers-off', 'host-power-off', undefined, 'ctl1', ALL],
+  ['valkey-primary-off', 'host-power-off', undefined, 'ctl2', 'http-get token-issue'],
   ['vip-claimed', 'vip-claimed', 'keepalived', 'ctl2', READS],
   ['vip-deleted', 'vip-deleted', 'keepalived', 'ctl1', ALL],
   ['vip-holder-off', 'host-power-off', undefined, 'ctl1', ALL],

@@ -41,6 +41,8 @@ export interface NftRule {
 
 /** Conditions that must all hold. */
 export interface NftMatch {
+  /** Owner of the socket, in an output chain. */
+  readonly user?: string;
   readonly inputInterface?: string;
   readonly outputInterface?: string;
   /** Addresses, prefixes, or one `@set`; all of one family. */
@@ -93,6 +95,7 @@ function ruleText(rule: NftRule): string {
 
 function matchWords(match: NftMatch): readonly string[] {
   const words: string[] = [];
+  if (match.user !== undefined) words.push(`meta skuid ${quoted(match.user)}`);
   if (match.inputInterface !== undefined) words.push(`iifname ${interfaceName(match.inputInterface)}`);
   if (match.outputInterface !== undefined) words.push(`oifname ${interfaceName(match.outputInterface)}`);
   if (match.states !== undefined) words.push(`ct state ${match.states.join(',')}`);

@@ -313,6 +313,8 @@ export interface Component {
   readonly templates?: readonly string[];
   /** `host`: systemd starts its units after a boot, also where a cluster manager starts those of the others. */
   readonly startedBy?: 'host';
+  /** It writes to the databases without an account: a restore stops all of its units. */
+  readonly writesAsRoot?: true;
   /** It is a cluster manager. */
   readonly manages?: Manager;
   readonly databases?: readonly DatabaseContribution[] | ((cluster: Cluster) => readonly DatabaseContribution[]);

@@ -49,6 +49,7 @@ const KINDS = {
   'floating IP': neutron('floatingip'),
   'security group': neutron('security_group'),
   'security group rule': neutron('security_group_rule'),
+  alarm: { service: 'alarming', path: '/v2/alarms', projectOf: field('project_id') },
   stack: { service: 'orchestration', path: '/stacks', key: 'stack', projectOf: projectOfStack },
 } as const satisfies Readonly<Record<string, KindFacts>>;
 

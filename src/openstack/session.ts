@@ -39,6 +39,8 @@ const TYPES = {
   volume: ['volumev3', 'block-storage'],
   orchestration: ['orchestration'],
   object: ['object-store'],
+  metric: ['metric'],
+  alarming: ['alarming'],
 } as const;
 
 export type Service = keyof typeof TYPES;
@@ -218,6 +220,8 @@ function rootOf(service: Service, url: string, projectId: string): string {
     image: '/v2',
     compute: '/v2.1',
     placement: '',
+    metric: '',
+    alarming: '',
   };
   const suffix = wanted[service];
   // Swift's ends in the project's account, `AUTH_<id>`.

@@ -22,9 +22,12 @@ export function quietUnits({ cluster, deployed }: ContextInput): QuietUnits {
   const moving = new Set(contributionsOf('mirrored', cluster, deployed).map(({ unit }) => `${unit}.service`));
   const units = new Map<string, string[]>();
   for (const { component, hosts } of deployed) {
-    if (!users.has(component.id)) continue;
+    const whole = component.writesAsRoot === true;
+    if (!whole && !users.has(component.id)) continue;
     const service = component.service ?? component.id;
-    const own = (component.units ?? []).filter((unit) => new RegExp(`^${service}[-.]`).test(unit) && !moving.has(unit));
+    const own = (component.units ?? []).filter(
+      (unit) => (whole || new RegExp(`^${service}[-.]`).test(unit)) && !moving.has(unit),
+    );
     for (const { name } of own.length === 0 ? [] : hosts) units.set(name, [...(units.get(name) ?? []), ...own]);
   }
   return units;

@@ -67,8 +67,8 @@ async function cloudUser(run: Run, options: UserOptions, { guests, died }: Parts
   const { clock, emit, signal } = run.engine;
   const settings = settingsOf(run, options);
   const tools = toolsOf(run, guests);
-  const hasObjectStore = settings.services.has(OBJECT_STORE);
-  const cleaning = { client: tools.client, clock, admin: settings.admin, hasObjectStore, deadlineMs: SWEEP_MS };
+  const has = { hasObjectStore: settings.services.has(OBJECT_STORE), hasAodh: settings.services.has('aodh') };
+  const cleaning = { client: tools.client, clock, admin: settings.admin, ...has, deadlineMs: SWEEP_MS };
   if (died !== undefined) emit({ event: 'note', message: `removing what the run ${died} has left in the cloud` });
   const before = await removeLeftovers({ ...cleaning, died, all: options.clean, signal });
   tell(before, emit);

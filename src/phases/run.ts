@@ -5,6 +5,7 @@ import type { EngineContext } from '../engine/context.ts';
 import type { DesiredState } from '../engine/desired.ts';
 import type { Clock, RandomBytes } from '../model/clock.ts';
 import type { WantedObject } from '../model/cloud-objects.ts';
+import type { CourseNames } from '../model/usage.ts';
 import type { Cluster, SshOptions } from '../model/cluster.ts';
 import type { Position } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
@@ -53,6 +54,8 @@ export interface RunInput {
   readonly specFiles?: ReadonlyMap<string, Uint8Array>;
   /** What the cloud shall hold for its users; absent: the spec does not speak of it. */
   readonly cloud?: readonly WantedObject[];
+  /** For usage reports; courses that have ended are among them. */
+  readonly courseNames?: CourseNames;
   /** `cloud.graceDays` of the spec. */
   readonly graceDays?: number;
   /** Where something stands in the spec. */

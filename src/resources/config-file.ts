@@ -10,6 +10,7 @@ import { writeIni } from '../formats/oslo-ini-write.ts';
 import { mergeOverrides } from '../formats/overrides.ts';
 import { writeRabbitmqConf } from '../formats/rabbitmq-conf-write.ts';
 import { writeSystemdUnit } from '../formats/systemd-unit-write.ts';
+import { writeValkeyConf } from '../formats/valkey-conf-write.ts';
 import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { file } from './file.ts';
@@ -23,6 +24,7 @@ const WRITERS = {
   env: writeEnvFile,
   limits: writeLimitsConf,
   libvirt: writeLibvirtConf,
+  valkey: writeValkeyConf,
 } as const satisfies Record<string, (tree: ConfigTree) => string>;
 
 export interface ConfigFileOptions extends Omit<FileOptions, 'content'> {

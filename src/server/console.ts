@@ -27,6 +27,7 @@ import { routesOf } from './routes/all.ts';
 import { assetsOf } from './scripts.ts';
 import { startServer } from './server.ts';
 import type { ServerOptions } from './server.ts';
+import { recentUsage } from './usage.ts';
 import { Tasks } from './tasks.ts';
 import type { Drilling } from './tasks.ts';
 
@@ -75,7 +76,8 @@ export async function openConsole(options: ConsoleOptions): Promise<Console> {
     await Promise.all([live.ended, background.ended(), cloud?.close(), uses.close()]);
   };
   const desktops = new KeptAnswer(within.clock, async () => desktopUse(within));
-  const desks = { hosts, desktops, maintenance, replacing, doctor: new Doctor(within) };
+  const usage = new KeptAnswer(within.clock, async () => recentUsage(within));
+  const desks = { hosts, desktops, usage, maintenance, replacing, doctor: new Doctor(within) };
   const tasks = new Tasks({ ...work, twins, drilling });
   const now = (): string => new Date(input.clock.now()).toISOString();
   const routes = routesOf({ ...desks, tasks, live, access, log, records, cloud, drains, now });

@@ -29,8 +29,14 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
   const waits = (name: ServiceName): boolean =>
     waitsForCompute(spec, hosts, name) || waitsForStore(spec, preset, name) || waitsForDisks(spec, name);
   const elsewhere = (name: ServiceName): boolean => name === 'ceph' && 'existing' in optionsOf(spec, name);
-  const placed = wantedServices(spec, preset)
-    .filter((name) => planned === true || (isDeployable(name) && !waits(name)))
+  const wanted = wantedServices(spec, preset);
+  const isDeployed = (name: ServiceName): boolean => wanted.includes(name) && isDeployable(name) && !waits(name);
+  const lacksOne = (name: ServiceName): boolean =>
+    SERVICE_NAMES.some(
+      (other) => SERVICES[name].needs?.includes(other) === true && (!isDeployed(other) || lacksOne(other)),
+    );
+  const placed = wanted
+    .filter((name) => !lacksOne(name) && (planned === true || isDeployed(name)))
     .map((name): readonly [string, ServiceOptions] => {
       const given = { ...own(preset.options, name), ...optionsOf(spec, name) };
       const asked = name === 'cinder' ? { ...given, ...onShare(spec, defaults) } : given;
@@ -48,7 +54,7 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
         ['services', name, 'hosts'],
         listOf(options['hosts']),
         pair === undefined
-          ? { value: waits(name) ? [] : placedOn(placement, hosts), why }
+          ? { value: waits(name) ? [] : withMajority(name, placedOn(placement, hosts)), why }
           : { value: waits(name) ? [] : pair, why: 'its data are on the mirror' },
       );
       // In the order of the spec: member lists in files must not depend on how the user sorted this list.
@@ -80,11 +86,19 @@ function wantedServices(spec: ClusterSpec, preset: Preset): readonly ServiceName
   ]);
   // Galera takes the place of the one database of a pair.
   if ((own(spec.services, 'galera') ?? false) !== false) inPreset.delete('mariadb');
-  return SERVICE_NAMES.filter((name) => {
-    if (isOnEveryHost(name)) return false;
+  const isWanted = (name: ServiceName): boolean => {
     const asked = own(spec.services, name);
-    return asked === undefined ? inPreset.has(name) : asked !== false;
-  });
+    if (asked !== undefined) return asked !== false;
+    return (
+      inPreset.has(name) || SERVICE_NAMES.some((by) => SERVICES[by].brings?.includes(name) === true && isWanted(by))
+    );
+  };
+  return SERVICE_NAMES.filter((name) => !isOnEveryHost(name) && isWanted(name));
+}
+
+/** Two sentinels have no majority when either is lost. */
+function withMajority(name: ServiceName, hosts: readonly string[]): readonly string[] {
+  return name === 'valkey' && hosts.length === 2 ? hosts.slice(0, 1) : hosts;
 }
 
 /** As engine, whatever the preset has, or to notice lost compute hosts and switch them off. */

@@ -81,6 +81,8 @@ function ofHost(host: (typeof HOSTS)[number]): readonly (readonly [string, strin
     // Students open desktops that are off all day.
     [`hastack_portal_connect_failures_total{host="${host}",reason="not_running"}`, '0+30x240'],
     constant('hastack_swift_disk_readable', 1, ',disk="sdc"'),
+    constant('hastack_valkey_memory_bytes', 50),
+    constant('hastack_valkey_memory_limit_bytes', 100),
     constant('mysql_up', 1),
     constant('mysql_global_status_wsrep_cluster_status', 1),
     constant('mysql_global_status_wsrep_cluster_size', 3),
@@ -185,6 +187,7 @@ export const ALERT_CASES: readonly AlertCase[] = [
   },
   { alert: 'RestoreUnproven', but: all(/what="restore"/, YEAR_AGO) },
   { alert: 'DrillOld', but: all(/what="drill"/, YEAR_AGO) },
+  { alert: 'ValkeyNearlyFull', but: all(/valkey_memory_bytes{host="ctl3"/, '90x20 50x220') },
   { alert: 'NoRoom', but: all(/without_room/, '3x20 0x220') },
   { alert: 'NotMeasured', but: { 'up{host="ctl3",job="node"}': '0x20 1x220' } },
   { alert: 'NotMeasured', but: { 'up{host="ctl1",job="ceph"}': '0x20 1x220' } },

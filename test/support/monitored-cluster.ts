@@ -29,10 +29,10 @@ export function monitoredCluster(): Cluster {
   };
 }
 
-/** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops or Swift. */
+/** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops, Swift or Valkey. */
 function withMirror(cluster: Cluster): Cluster {
   const more = { drbd: PAIR, mariadb: PAIR, desktops: CONTROLLERS, swift: { ...CONTROLLERS, devices: ['/dev/sdc'] } };
-  return { ...cluster, services: { ...cluster.services, ...more } };
+  return { ...cluster, services: { ...cluster.services, ...more, valkey: CONTROLLERS } };
 }
 
 export function monitoredContext(cluster = withAcme(withMirror(monitoredCluster()))): ClusterContext {

@@ -21,7 +21,7 @@ const CLUSTER_PACKAGES = [
   'ovn-',
   'etcd-',
   'memcached',
-  ...OPENSTACK_SERVICES.map(({ packages }) => packages),
+  ...OPENSTACK_SERVICES.filter(({ addOn }) => addOn !== true).map(({ packages }) => packages),
   'libvirt-',
   'qemu-',
 ];
@@ -29,7 +29,13 @@ const STORE_PACKAGES = { swift: ['swift', 'python3-swift$'], radosgw: ['radosgw'
 
 export function updateGuards(cluster: Cluster): readonly Resource[] {
   const store = objectStoreOf(cluster);
-  const guarded = [...CLUSTER_PACKAGES, ...(store === undefined ? [] : STORE_PACKAGES[store])];
+  const addOns = OPENSTACK_SERVICES.filter(({ name, addOn }) => addOn === true && name in cluster.services);
+  const guarded = [
+    ...CLUSTER_PACKAGES,
+    ...(store === undefined ? [] : STORE_PACKAGES[store]),
+    ...('valkey' in cluster.services ? ['valkey-'] : []),
+    ...addOns.flatMap(({ name, packages }) => [packages, `python3-${name}$`]),
+  ];
   return [
     file({
       path: '/etc/apt/apt.conf.d/60hastack-cluster-packages',

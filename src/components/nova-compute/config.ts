@@ -10,6 +10,7 @@ import { hasDefaultInstancesPath } from '../../model/instance-disks.ts';
 import { cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { cinderSection, clientSection, endpointSection, serviceUserSection } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
+import { novaNotifications, usageAudit } from '../shared/telemetry.ts';
 import { REPORTS } from '../shared/timers.ts';
 import { CEPH_FSID_SECRET, volumeStore } from '../../model/volume-store.ts';
 
@@ -41,6 +42,7 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
       block_device_allocate_retries: 600,
       // Resetting a desktop re-images its volume. Nova waits 20 s per GiB of the compressed image, then sets ERROR.
       ...(DESKTOPS in ctx.cluster.services ? { reimage_timeout_per_gb: 300 } : {}),
+      ...usageAudit(ctx),
     },
     cache: cacheSection(ctx),
     placement: client,
@@ -52,6 +54,7 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
     ...(hasSpice(ctx.cluster) ? { spice: spiceSection(ctx) } : {}),
     libvirt: libvirtSection(ctx),
     oslo_concurrency: concurrencySection(NAME),
+    ...novaNotifications(ctx),
     oslo_messaging_rabbit: RABBIT,
     // An evacuated instance's directory would otherwise stay on its old host, and a migration back would fail.
     // Nova forbids this on a shared directory, which an overridden path may be.

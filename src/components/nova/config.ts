@@ -12,6 +12,7 @@ import {
   serviceUserSection,
 } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
+import { novaNotifications } from '../shared/telemetry.ts';
 import { REPORTS } from '../shared/timers.ts';
 import { MIDDLEWARE, POLICY, cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { CONSOLE_PORT, METADATA_SECRET, NAME } from './names.ts';
@@ -55,6 +56,7 @@ export function novaConf(ctx: HostContext): ConfigTree {
     cinder: cinderSection(ctx, NAME),
     vnc: consoleSection(ctx),
     oslo_concurrency: concurrencySection(NAME),
+    ...novaNotifications(ctx),
     oslo_messaging_rabbit: RABBIT,
     oslo_middleware: MIDDLEWARE,
     oslo_policy: POLICY,

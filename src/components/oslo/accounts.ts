@@ -12,21 +12,35 @@ export interface AccountsOptions {
   readonly pools: (cluster: Cluster) => number;
   /** It talks to RabbitMQ. */
   readonly messaging: boolean;
+  /** Its user in Keystone, where a person in a running cloud may have the service's name. */
+  readonly keystoneUser?: string;
+  /** A virtual host that it shares with another service. */
+  readonly vhost?: string;
 }
 
 export type Accounts = Pick<Component, 'databases' | 'serviceUsers' | 'messageUsers'> & {
   readonly secrets: readonly SecretContribution[];
 };
 
-export function accounts({ name, databases, pools, messaging }: AccountsOptions): Accounts {
+export function accounts({
+  name,
+  databases,
+  pools,
+  messaging,
+  vhost = name,
+  keystoneUser = name,
+}: AccountsOptions): Accounts {
   const [user, database, queue] = [`${name}/keystone`, `${name}/database`, `${name}/messaging`];
   return {
     databases: (cluster): readonly DatabaseContribution[] =>
       databases.map((each) => ({ name: each, user: name, secret: database, pools: pools(cluster) })),
     // `admin` because calls to other services (ports of any project, hosts of an instance) still ask for it in 2025.1.
-    serviceUsers: [{ name, secret: user, roles: ['admin', SERVICE_ROLE] }],
-    messageUsers: messaging ? [{ user: name, vhost: name, secret: queue }] : [],
-    secrets: [user, database, ...(messaging ? [queue] : [])].map((secret) => ({ name: secret, kind: 'password' })),
+    serviceUsers: [{ name: keystoneUser, secret: user, roles: ['admin', SERVICE_ROLE] }],
+    messageUsers: messaging ? [{ user: name, vhost, secret: queue }] : [],
+    secrets: [user, ...(databases.length > 0 ? [database] : []), ...(messaging ? [queue] : [])].map((secret) => ({
+      name: secret,
+      kind: 'password',
+    })),
   };
 }
 

@@ -45,6 +45,10 @@ for my $index (0 .. $#asked) {
 }`;
 
 /** Prints a line per question: its label, 0 when all is well, and CONNECTED or what is missing. */
-export function connectedScript(ports: readonly number[], questions: readonly ConnectedQuestion[]): string {
-  return sh`perl -e ${PROGRAM} ${ports.join(',')} ${questions.map(({ label, unit }) => `${label}=${unit}`)}`;
+export function connectedScript(
+  ports: readonly number[],
+  questions: readonly ConnectedQuestion[],
+  peer = 'RabbitMQ',
+): string {
+  return sh`perl -e ${PROGRAM.replace('RabbitMQ', peer)} ${ports.join(',')} ${questions.map(({ label, unit }) => `${label}=${unit}`)}`;
 }

@@ -5,7 +5,7 @@ import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption } from '../../model/failure.ts';
 import { seconds } from '../../model/seconds.ts';
 import { fasterChecks, silentServer } from '../shared/balancer.ts';
-import { RPC_TIMEOUT } from './messaging.ts';
+import { RABBIT, RPC_TIMEOUT } from './messaging.ts';
 import { timer } from '../shared/timers.ts';
 import type { TimerContext } from '../shared/timers.ts';
 
@@ -70,6 +70,28 @@ export function workerRule(
     uses: ['internal'],
     interruption: { 'process-killed': requeued, 'process-frozen': gone, 'host-power': gone },
     improve: `a shorter rpc_response_timeout, for calls that are never slow: config: { ${conf}: { DEFAULT: { rpc_response_timeout: 30 } } }`,
+    ...rule,
+  };
+}
+
+/** Consumers of notifications: nobody waits for a reply, and the broker hands on what a lost one had not acknowledged. */
+export function queueRule(named: Named, rule: Partial<ComponentRule>): ComponentRule {
+  const heartbeat = Number(RABBIT['heartbeat_timeout_threshold']);
+  const silent: Interruption = {
+    terms: [
+      {
+        name: 'messages that it had taken wait until RabbitMQ misses its heartbeats',
+        seconds: seconds(0, 1, 2 * heartbeat),
+        source: '[oslo_messaging_rabbit] heartbeat_timeout_threshold',
+      },
+    ],
+  };
+  return {
+    ...named,
+    needs: atLeast(1),
+    uses: ['internal'],
+    interruption: { 'process-killed': { terms: [] }, 'process-frozen': silent, 'host-power': silent },
+    improve: 'more hosts, so that each has taken fewer of the messages',
     ...rule,
   };
 }

@@ -7,6 +7,7 @@ import { bufferPoolMiB, memcachedMiB } from '../../model/host-memory.ts';
 import type { MemoryBudget } from '../../model/host-memory.ts';
 import { computeOption, hostOption, optionMiB } from '../../model/host-option.ts';
 import { swiftStorageHosts } from '../../model/swift.ts';
+import { isMetered, valkeyMiB } from '../../model/telemetry.ts';
 import { monitorHosts } from '../ceph/layout.ts';
 import { workersOf } from '../oslo/accounts.ts';
 
@@ -33,9 +34,15 @@ const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWo
   desktops: { fixed: 512 },
   swift: { fixed: 64, perWorker: 128 },
   radosgw: { fixed: 1024 },
+  gnocchi: { fixed: 320, perWorker: 128 },
+  ceilometer: { fixed: 256 },
+  aodh: { fixed: 576, perWorker: 128 },
 };
 /** Swift's storage servers and their daemons. */
 const SWIFT_STORAGE = { fixed: 768, perWorker: 192 };
+/** Valkey forks to rewrite its log and to fill a replica. */
+const VALKEY_HEADROOM = 1.5;
+const CEILOMETER_COMPUTE = 192;
 const CEPH_MONITOR_AND_MANAGER = 2048;
 const OSD_TARGET = 4096;
 /** osd_memory_target is no hard limit: an OSD exceeds it during recovery. */
@@ -48,6 +55,7 @@ export function memoryBudget(cluster: Cluster, { name, roles }: Host): MemoryBud
     ...Object.keys(cluster.services)
       .filter((service) => serviceHosts(cluster, service).includes(name))
       .map((service) => serviceMiB(cluster, name, service)),
+    isMetered(cluster) && roles.includes('compute') ? CEILOMETER_COMPUTE : 0,
     monitorHosts(cluster).includes(name) ? CEPH_MONITOR_AND_MANAGER : 0,
     swiftStorageHosts(cluster).includes(name)
       ? SWIFT_STORAGE.fixed + SWIFT_STORAGE.perWorker * workersOf(cluster, 'swift')
@@ -67,6 +75,7 @@ export function memoryBudget(cluster: Cluster, { name, roles }: Host): MemoryBud
 
 function serviceMiB(cluster: Cluster, host: string, service: string): number {
   if (service === 'memcached') return memcachedMiB(cluster);
+  if (service === 'valkey') return VALKEY_HEADROOM * valkeyMiB(cluster);
   const { fixed = 0, perWorker = 0 } = SERVICES[service] ?? {};
   const cache = service === 'galera' || service === 'mariadb' ? bufferPoolMiB(cluster, host) : 0;
   return fixed + perWorker * workersOf(cluster, service) + cache;

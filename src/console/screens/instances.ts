@@ -1,5 +1,6 @@
 // "Instances": those of all projects, found while one types. What is done with one is said first and done when it is meant.
 import type { DesktopUse } from '../contract/desktops.ts';
+import type { Usage } from '../contract/usage.ts';
 import type { Instance } from '../contract/instances.ts';
 import type { InstanceAct } from '../../model/operator-act.ts';
 import { foundInstances, groupOf, GROUPS } from '../search.ts';
@@ -9,6 +10,7 @@ import { timeOf } from '../time.ts';
 import { h } from '../view.ts';
 import type { Child, Element } from '../view.ts';
 import { desktopsSection } from './desktops.ts';
+import { usageSection } from './usage.ts';
 
 /** What somebody has typed and chosen. */
 export interface Choice {
@@ -31,6 +33,7 @@ export const NO_CHOICE: Choice = { words: '', group: 'all', most: SHOWN };
 export interface InstancesView {
   readonly known: Catalogue | undefined;
   readonly desktops?: DesktopUse | undefined;
+  readonly usage?: Usage | undefined;
   readonly choice: Choice;
   readonly mayAct: boolean;
   readonly choose: (change: Partial<Choice>) => void;
@@ -47,6 +50,7 @@ export function instancesScreen(view: InstancesView): readonly Child[] {
   const { at, trouble, instances } = known.answer;
   return [
     desktopsSection(view.desktops, texts),
+    usageSection(view.usage, texts),
     h(
       'section',
       { key: 'instances' },

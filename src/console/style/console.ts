@@ -63,6 +63,7 @@ const SERVERS = `
 `;
 
 const PROOF = `
+.usage{padding:.8rem 1.25rem}.usage summary{font-weight:600;cursor:pointer}.usage>:not(summary){margin-top:1rem}.usage .lines{grid-template-columns:repeat(auto-fit,minmax(min(100%,15rem),1fr))}.usage rect{fill:var(--blue)}.usage rect.gap{fill:var(--soft);opacity:.5}.usage table{width:100%;border-collapse:collapse;font-size:.85rem}.usage :is(th,td){padding:.3rem .25rem;text-align:right;border-top:1px solid var(--line)}.usage :is(th,td):first-child{text-align:left;overflow-wrap:anywhere;width:28%}
 .desktops{display:grid;gap:.9rem}.tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,15rem),1fr));gap:.9rem}.tile{display:grid;gap:.1rem;align-content:start;padding:1rem 1.25rem}.tile b{font-size:1.15rem}.tile.mind b{color:var(--mind)}
 .drills{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(100%,30rem),1fr));gap:.9rem;align-items:start}
 .drill{display:grid;gap:.7rem;align-content:start}.drill header{display:flex;flex-wrap:wrap;gap:.3rem .6rem;align-items:center}.drill header>.small{flex-basis:100%}

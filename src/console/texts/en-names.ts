@@ -23,4 +23,8 @@ export const EN_COMPONENTS: Readonly<Record<string, string>> = {
   'ceph-mon': 'Ceph monitors',
   'ceph-osd': 'Ceph OSDs',
   etcd: 'etcd',
+  valkey: 'Valkey',
+  gnocchi: 'Gnocchi (metrics)',
+  ceilometer: 'Ceilometer (metering)',
+  aodh: 'Aodh (alarms)',
 };

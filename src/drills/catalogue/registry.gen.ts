@@ -63,6 +63,7 @@ import rollingReboot from './rolling-reboot.ts';
 import serverLost from './server-lost.ts';
 import storageHostOff from './storage-host-off.ts';
 import twoControllersOff from './two-controllers-off.ts';
+import valkeyPrimaryOff from './valkey-primary-off.ts';
 import vipClaimed from './vip-claimed.ts';
 import vipDeleted from './vip-deleted.ts';
 import vipHolderOff from './vip-holder-off.ts';
@@ -133,6 +134,7 @@ export const DRILLS = [
   serverLost,
   storageHostOff,
   twoControllersOff,
+  valkeyPrimaryOff,
   vipClaimed,
   vipDeleted,
   vipHolderOff,
@@ -204,6 +206,7 @@ export type DrillId =
   | 'server-lost'
   | 'storage-host-off'
   | 'two-controllers-off'
+  | 'valkey-primary-off'
   | 'vip-claimed'
   | 'vip-deleted'
   | 'vip-holder-off'

@@ -13,6 +13,7 @@ import { betweenStep, floatingAddressStep, outsideStep, outwardStep } from './st
 import { resizeStep } from './steps/resize.ts';
 import { snapshotStep } from './steps/snapshot.ts';
 import { stackStep } from './steps/stack.ts';
+import { alarmStep, measureStep } from './steps/telemetry.ts';
 import { attachStep, detachStep, volumeStep } from './steps/volume.ts';
 
 export const VERIFY_STEPS: readonly VerifyStep[] = [
@@ -38,6 +39,8 @@ export const VERIFY_STEPS: readonly VerifyStep[] = [
   detachStep,
   snapshotStep,
   resizeStep,
+  measureStep,
+  alarmStep,
   stackStep,
   objectStep,
   dashboardStep,

@@ -82,6 +82,22 @@ export const CONTAINERS: Kind = {
     removeContainer(session, { name, owner: { project: projectId }, signal }),
 };
 
+/** Only those that a verification made, like containers. */
+export const ALARMS: Kind = {
+  name: 'alarm',
+  service: 'alarming',
+  list: async ({ session, signal }) =>
+    (
+      await session.request<readonly { readonly alarm_id: string; readonly name: string }[]>('alarming', {
+        path: '/v2/alarms',
+        signal,
+      })
+    )
+      .filter(({ name }) => runOfName(name) !== undefined)
+      .map(({ alarm_id: id, name }) => ({ id, name })),
+  remove: async (where, item) => removeOwned(where.session, targetIn(where, 'alarm', item)),
+};
+
 export const CLOUD_KINDS: readonly Kind[] = [
   cloudKind('flavor', 'is_public=None', ({ name }) => ({ adminName: name })),
   {

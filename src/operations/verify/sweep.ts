@@ -14,7 +14,7 @@ import { createCleanupUser, removeCleanupUser } from './cleanup-user.ts';
 import { errorText } from './error-text.ts';
 import { PROJECT_DESCRIPTION, runOfName } from './names.ts';
 import { grant } from './steps/account.ts';
-import { CLOUD_KINDS, CONTAINERS, listKind, PROJECT_KINDS, STACKS } from './sweep-kinds.ts';
+import { ALARMS, CLOUD_KINDS, CONTAINERS, listKind, PROJECT_KINDS, STACKS } from './sweep-kinds.ts';
 import type { Item, Kind, Where } from './sweep-kinds.ts';
 
 export interface SweepOptions {
@@ -23,6 +23,8 @@ export interface SweepOptions {
   readonly admin: Login;
   /** The spec has an object store. One that is only in the catalogue is somebody else's, and is not asked. */
   readonly hasObjectStore: boolean;
+  /** Likewise. */
+  readonly hasAodh?: boolean;
   /** Whose things go. */
   readonly which: (runId: string) => boolean;
   readonly deadlineMs: number;
@@ -98,6 +100,7 @@ async function removeProject(
   const found = [
     ...(await emptyProject(where)),
     ...(options.hasObjectStore ? await findAll({ kind: CONTAINERS, ours: () => true, remove: true }, where) : []),
+    ...(options.hasAodh === true ? await findAll({ kind: ALARMS, ours: () => true, remove: true }, where) : []),
   ];
   if (found.length > 0) return found;
   // Its temporary user goes first: should the project stay, the next pass enters it again.

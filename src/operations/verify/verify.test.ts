@@ -25,8 +25,12 @@ async function cloudWith(options: FakeCloudOptions = {}): Promise<FakeCloud> {
   return cloud;
 }
 
-/** The fake cloud has no portal: test/real/desktop-edge.test.ts takes that step. */
-const NO_PORTAL = { name: 'desktop', reason: 'desktops is not deployed' };
+/** The fake cloud has no portal and no telemetry: desktop-edge.test.ts and telemetry.test.ts of test/real take these steps. */
+const NOT_FAKED = [
+  { name: 'desktop', reason: 'desktops is not deployed' },
+  { name: 'measure', reason: 'ceilometer is not deployed' },
+  { name: 'alarm', reason: 'aodh is not deployed' },
+];
 
 const failedSteps = (report: Awaited<ReturnType<typeof verifyFake>>) => report.steps.filter(({ ok }) => !ok);
 
@@ -35,8 +39,8 @@ describe('verify on a cloud with everything', () => {
     const cloud = await cloudWith();
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toEqual([]);
-    expect(report.skipped).toEqual([NO_PORTAL]);
-    const names = VERIFY_STEPS.map(({ name }) => name).filter((name) => name !== NO_PORTAL.name);
+    expect(report.skipped).toEqual(NOT_FAKED);
+    const names = VERIFY_STEPS.map(({ name }) => name).filter((name) => !NOT_FAKED.some((each) => each.name === name));
     expect(report.steps.map(({ name }) => name)).toEqual([...names, 'clean-up']);
     expect(report.ok).toBe(true);
     expect(cloud.left()).toEqual([]);
@@ -144,7 +148,9 @@ describe('what is not there', () => {
     const cloud = await cloudWith({ computeHosts: ['cmp1'] });
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toEqual([]);
-    expect(report.skipped).toEqual([NO_PORTAL, { name: 'live-migration', reason: 'cmp1 alone runs instances' }]);
+    expect(report.skipped).toEqual(
+      NOT_FAKED.toSpliced(1, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }),
+    );
     expect(report.steps.find(({ name }) => name === 'between-instances')?.detail).toContain('both on cmp1');
   });
 });

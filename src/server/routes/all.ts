@@ -11,12 +11,14 @@ import { recordRoutes } from './records.ts';
 import { replacementRoutes } from './replacement.ts';
 import { stateRoutes } from './state.ts';
 import { taskRoutes } from './tasks.ts';
+import { usageRoute } from './usage.ts';
 
 export function routesOf(behind: Behind): readonly Route[] {
   return [
     ...stateRoutes(behind),
     ...recordRoutes(behind),
     ...cloudRoutes(behind),
+    usageRoute(behind),
     ...actRoutes(behind),
     ...maintenanceRoutes(behind),
     ...replacementRoutes(behind),

@@ -1,5 +1,6 @@
 // What answers the routes.
 import type { DesktopUse } from '../../console/contract/desktops.ts';
+import type { Usage } from '../../console/contract/usage.ts';
 import type { WatchLog } from '../../store/watch-log.ts';
 import type { Access } from '../access.ts';
 import type { Cloud } from '../cloud.ts';
@@ -23,6 +24,7 @@ export interface Behind {
   readonly drains: Drains | undefined;
   readonly hosts: HostsDesk;
   readonly desktops: KeptAnswer<DesktopUse>;
+  readonly usage: KeptAnswer<Usage>;
   readonly maintenance: Maintenance;
   readonly replacing: Replacing;
   readonly tasks: Tasks;

@@ -6,23 +6,19 @@ import type { ServiceRules } from './context.ts';
 import { cinder, imageServer, swift } from './images-volumes.ts';
 import { computeRules } from './instances.ts';
 import { neutron } from './networks.ts';
-import { aodh, ceilometer, gnocchi, octavia, valkey } from './others.ts';
+import { octavia } from './others.ts';
 import { activeStandby, drbd, mariadb, pacemaker } from './pacemaker.ts';
 
 const RULES: Readonly<Record<string, ServiceRules>> = {
-  aodh,
-  ceilometer,
   cinder,
   drbd,
   glance: imageServer,
-  gnocchi,
   mariadb,
   neutron,
   nova: computeRules,
   octavia,
   pacemaker,
   swift,
-  valkey,
 };
 
 export interface RulesInput {

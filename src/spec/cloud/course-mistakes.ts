@@ -6,6 +6,7 @@ import { entriesOf } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';
 import type { Hit } from '../rules/rule.ts';
 import { rosterFix } from '../schema/students.ts';
+import { TELEMETRY_USERS } from '../../model/telemetry.ts';
 import { OPENSTACK_SERVICES } from '../services.ts';
 import { IDLE_USER } from '../services/desktops.ts';
 import { PROBE_USER } from '../services/keystone.ts';
@@ -21,7 +22,8 @@ export const SYSTEM_USERS = new Set([
   SWIFT_USER,
   RADOSGW_USER,
   IDLE_USER,
-  ...OPENSTACK_SERVICES.map(({ name }) => name),
+  ...Object.values(TELEMETRY_USERS),
+  ...OPENSTACK_SERVICES.filter(({ addOn }) => addOn !== true).map(({ name }) => name),
 ]);
 
 interface Listed {

@@ -4,7 +4,16 @@ import type { FoundHost, Said } from './found.ts';
 import type { Placed } from './kolla-hosts.ts';
 import { DVR_SWITCHES } from './kolla-networks.ts';
 import type { Settings } from './kolla-settings.ts';
-import { BACKENDS, NO_BACKEND, VIRT_TYPES, certificateEntry, entry, mapping, neutronEntries } from './services.ts';
+import {
+  BACKENDS,
+  NO_BACKEND,
+  TELEMETRY,
+  VIRT_TYPES,
+  certificateEntry,
+  entry,
+  mapping,
+  neutronEntries,
+} from './services.ts';
 
 export function servicesOf(settings: Settings, hosts: readonly FoundHost[]): readonly Said[] {
   const core = settings.isOn('enable_openstack_core', true);
@@ -18,6 +27,9 @@ export function servicesOf(settings: Settings, hosts: readonly FoundHost[]): rea
       ...(dvr === '' ? [] : [{ value: 'dvr: true', from: dvr }]),
     ]),
     ...(settings.takeSwitch('enable_heat', core) ? [{ value: 'heat: true', from: 'enable_heat' }] : []),
+    ...TELEMETRY.flatMap((name) =>
+      settings.takeSwitch(`enable_${name}`) ? [{ value: `${name}: true`, from: `enable_${name}` }] : [],
+    ),
     ...(settings.takeSwitch('enable_horizon', core) ? [] : [{ value: 'horizon: false', from: 'enable_horizon' }]),
     ...monitoringOf(settings),
   ];

@@ -10,6 +10,7 @@ import {
   BACKENDS,
   NEW_CEPH,
   NO_BACKEND,
+  TELEMETRY,
   VIRT_TYPES,
   cephServices,
   certificateEntry,
@@ -91,6 +92,10 @@ function servicesOf(answers: Answers, hosts: readonly FoundHost[]): readonly Sai
     ...mapping('nova', entry('virtType', answers.takeIf('NOVA_LIBVIRT_VIRT_TYPE', VIRT_TYPES), 'kvm')),
     ...mapping('neutron', neutronEntries(hosts, answers.takeIf('NEUTRON_L2_AGENT', BACKENDS))),
     ...(answers.takeSwitch('HEAT_INSTALL') === true ? [{ value: 'heat: true', from: 'CONFIG_HEAT_INSTALL' }] : []),
+    ...TELEMETRY.flatMap((name) => {
+      const key = `${name.toUpperCase()}_INSTALL`;
+      return answers.takeSwitch(key) === true ? [{ value: `${name}: true`, from: `CONFIG_${key}` }] : [];
+    }),
     ...(answers.takeSwitch('HORIZON_INSTALL') === false
       ? [{ value: 'horizon: false', from: 'CONFIG_HORIZON_INSTALL' }]
       : []),

@@ -7,6 +7,7 @@ export const NEW_CEPH =
   'images, volumes and instance disks move to a new Ceph, which takes every empty disk of the storage hosts';
 export const NO_BACKEND = 'not set, so the spec uses OVN; for Open vSwitch agents, write neutron: { backend: ovs }';
 export const BACKENDS = /^(?:ovn|openvswitch)$/;
+export const TELEMETRY = ['ceilometer', 'gnocchi', 'aodh'] as const;
 export const VIRT_TYPES = /^(?:kvm|qemu)$/;
 
 /** `name: { ... }` on one line; no line without entries. */

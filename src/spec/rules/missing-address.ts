@@ -23,6 +23,9 @@ const NEEDS: Readonly<Record<string, readonly NetworkUse[]>> = {
   exporters: ['internal'],
   swift: ['internal'],
   radosgw: ['internal', 'storage'],
+  valkey: ['internal'],
+  gnocchi: ['internal'],
+  aodh: ['internal'],
 };
 
 /** Without a network of their own copies go where replication goes. */

@@ -48,6 +48,7 @@ import radosgw from './radosgw.ts';
 import reserveRoom from './reserve-room.ts';
 import roleWithoutEffect from './role-without-effect.ts';
 import routerIdCollision from './router-id-collision.ts';
+import serviceNeeds from './service-needs.ts';
 import serviceWithoutHosts from './service-without-hosts.ts';
 import shareOutsideNetwork from './share-outside-network.ts';
 import sharedInterface from './shared-interface.ts';
@@ -116,6 +117,7 @@ export const SPEC_RULES = [
   reserveRoom,
   roleWithoutEffect,
   routerIdCollision,
+  serviceNeeds,
   serviceWithoutHosts,
   shareOutsideNetwork,
   sharedInterface,
@@ -185,6 +187,7 @@ export type SpecRuleFile =
   | 'reserve-room'
   | 'role-without-effect'
   | 'router-id-collision'
+  | 'service-needs'
   | 'service-without-hosts'
   | 'share-outside-network'
   | 'shared-interface'

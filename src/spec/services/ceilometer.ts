@@ -1,8 +1,16 @@
-// Measures what users take.
+// Measures instances, and records the usage of projects.
 import { service } from './service.ts';
 
 export default service({
   title: 'Ceilometer (metering)',
-  planned: true,
-  files: ['ceilometer.conf', 'polling.yaml', 'pipeline.yaml'],
+  openstack: { packages: 'ceilometer-', directory: 'ceilometer', localDatabase: true, addOn: true },
+  files: [
+    'ceilometer.conf',
+    'polling.yaml',
+    'pipeline.yaml',
+    'ceilometer-agent-notification.service',
+    'ceilometer-agent-compute.service',
+  ],
+  brings: ['gnocchi'],
+  needs: ['gnocchi', 'nova', 'rabbitmq'],
 });

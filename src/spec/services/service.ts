@@ -18,6 +18,10 @@ export interface Service {
   readonly overrideLimit?: string;
   /** What may stand below its name in `services`, beside `hosts` and `vip`. Other options belong under `config`. */
   readonly options?: z.ZodRawShape;
+  /** Services that naming it switches on too, unless the spec says `false` to them. */
+  readonly brings?: readonly string[];
+  /** It is left out where the cluster lacks one of these. */
+  readonly needs?: readonly string[];
   /** On every host, whatever its roles: a spec can set its options but neither move it nor leave it out. */
   readonly onEveryHost?: true;
   /** A cloud without compute hosts has no use for it: deployed when a host has the role compute, or by name. */
@@ -39,6 +43,8 @@ export interface OpenStackService {
   readonly directory: string;
   /** Its schema is created through the MariaDB socket on one of its own hosts. */
   readonly localDatabase?: true;
+  /** In no preset: only a cluster with it guards its packages, and its user in Keystone has another name. */
+  readonly addOn?: true;
 }
 
 /** Roles in order of preference: a service runs on the hosts with the first of them that any host has. Or on every host. */

@@ -243,6 +243,14 @@ END`;
 
 /**
  * These need more than a script: a mail server that is away (monitoring.test.ts), a full cloud (monitoring-room.test.ts),
- * an ACME server that is down (acme.test.ts), a user of the portal (desktop-edge.test.ts), Swift (swift.test.ts).
+ * an ACME server that is down (acme.test.ts), a user of the portal (desktop-edge.test.ts), Swift (swift.test.ts),
+ * Valkey (telemetry.test.ts).
  */
-export const OWN_TESTS = ['AlertsUndelivered', 'NoRoom', 'CertificateNotRenewed', 'ScreensFail', 'ObjectDiskFailed'];
+export const OWN_TESTS = [
+  'AlertsUndelivered',
+  'NoRoom',
+  'CertificateNotRenewed',
+  'ScreensFail',
+  'ObjectDiskFailed',
+  'ValkeyNearlyFull',
+];

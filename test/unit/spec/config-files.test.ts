@@ -31,7 +31,9 @@ function overridable(): ReadonlySet<string> {
   const monitored = { galera: controllers, exporters: controllers, monitoring: {} };
   const swift = { swift: { ...controllers, devices: ['/dev/sdb'] } };
   const radosgw = { ceph: { ...controllers, devices: ['/dev/sdb'] }, radosgw: controllers };
-  for (const options of [{ chrony: { adjustClock: false } }, otherwise, pacemaker, pair, monitored, swift, radosgw]) {
+  const telemetry = { valkey: {}, gnocchi: {}, ceilometer: {}, aodh: {} };
+  const chrony = { chrony: { adjustClock: false } };
+  for (const options of [chrony, otherwise, pacemaker, pair, monitored, swift, radosgw, telemetry]) {
     const cluster = cloudCluster({ overrides: { all, hosts: {} }, services: { ...services, ...options } });
     const deployed = clusterComponents(cluster, COMPONENTS);
     desiredState(cluster, deployed, fakeIdentity(cluster, deployed));

@@ -12,9 +12,9 @@ import { messaging } from './messaging.ts';
 import { mirror } from './mirror.ts';
 import { objects } from './objects.ts';
 import { pacemaker } from './pacemaker.ts';
+import { telemetry } from './telemetry.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
-  return [hosts, balancers, database, mirror, messaging, pacemaker, ceph, objects, desktops, care, itself].flatMap(
-    (alerts) => alerts(ctx),
-  );
+  const subjects = [hosts, balancers, database, mirror, messaging, pacemaker, ceph, objects, desktops, telemetry];
+  return [...subjects, care, itself].flatMap((alerts) => alerts(ctx));
 }

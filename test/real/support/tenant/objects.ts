@@ -85,6 +85,17 @@ export const OBJECTS: readonly TenantObject[] = [
     contents: async ({ client }) => client.json('volume show stack-data -c id -c status'),
   },
   CONTAINER,
+  {
+    name: 'alarm',
+    kind: 'alarm',
+    services: ['aodh'],
+    create: async ({ client }) => ({
+      id: (await client.json('alarm create --name alarm --type event --event-type compute.instance.power_off.end'))[
+        'alarm_id'
+      ],
+    }),
+    fields: ['name', 'enabled', 'event_type'],
+  },
   { name: 'home', kind: 'network', create: 'network create home', fields: ['name', 'status', 'subnets'] },
   {
     name: 'subnet',

@@ -1,0 +1,68 @@
+// Valkey's data in a backup: a snapshot, preferably of a replica. A restore stops all members, makes the snapshot the
+// base of one member's append-only file, and forms the group around that member. Its earlier data stays beside.
+// Manual: https://valkey.io/topics/persistence/
+import type { Backup, RestoreTarget } from '../../model/backup.ts';
+import type { ClusterContext } from '../../model/component.ts';
+import { sh } from '../../remote/shell.ts';
+import { PRUNE_KEPT, TIME } from '../../resources/kept-scripts.ts';
+import { stageFileProgram, stagePath, stagedScript } from '../shared/backup-stage.ts';
+import { MEMBER, NAME } from './config.ts';
+import { DATA, STOP, formSteps } from './members.ts';
+
+const STAGED = 'valkey.rdb';
+
+/** Through a file, so that a torn copy is noticed here. */
+const EXPORT = `set -eu
+copy=$(mktemp /var/lib/hastack/valkey-backup.XXXXXX)
+trap 'rm -f "$copy"' EXIT
+trap 'exit 143' TERM HUP INT PIPE
+said=$(${MEMBER} cli --rdb "$copy" 2>&1 && valkey-check-rdb "$copy" 2>&1) || { echo "$said" >&2; exit 1; }
+cat "$copy"
+`;
+
+export function valkeyBackup(ctx: ClusterContext): Backup {
+  const hosts = ctx.members(NAME).map(({ name }) => name);
+  return {
+    title: "Gnocchi's measures",
+    destroys: `every measure taken since the backup (kept beside, as ${DATA}.before-restore-TIME on one member)`,
+    needsQuiet: true,
+    stream: {
+      hosts,
+      // A member that is down can still be restored to.
+      rank: () => ({ text: `case $(${MEMBER} state) in replica*) echo 0 ;; primary*) echo 1 ;; *) echo 2 ;; esac` }),
+      info: () => ({ text: `memory=$(${MEMBER} memory) && echo "content-bytes \${memory% *}"` }),
+      export: () => EXPORT,
+      staged: (target) => stagedScript(stagePath(target, STAGED)),
+      stage: (target) => stageFileProgram(stagePath(target, STAGED), target),
+      replace: (target) => [
+        ...hosts.map((host) => ({ host, does: 'stop Valkey and Sentinel', script: { text: STOP, timeout: 120 } })),
+        {
+          host: target.host,
+          does: 'put the restored measures in place',
+          script: { text: exchange(target), timeout: 600 },
+        },
+        ...formSteps(ctx, target.host),
+      ],
+      finish: () => [],
+    },
+  };
+}
+
+function exchange(target: RestoreTarget): string {
+  return `set -eu
+${sh`key=${target.key} staged=${stagePath(target, STAGED)}`}
+rm -rf ${DATA}.restore
+install -d -o valkey -g valkey -m 0750 ${DATA}.restore
+cp "$staged" ${DATA}.restore/appendonly.aof.1.base.rdb
+valkey-check-rdb ${DATA}.restore/appendonly.aof.1.base.rdb >&2
+echo 'file appendonly.aof.1.base.rdb seq 1 type b' >${DATA}.restore/appendonly.aof.manifest
+echo "$key" >${DATA}.restore/hastack-restored
+chown -R valkey:valkey ${DATA}.restore
+sync -f ${DATA}.restore
+if [ "$(cat ${DATA}/hastack-restored 2>/dev/null)" = "$key" ]; then rm -rf ${DATA}; fi
+if [ -d ${DATA} ]; then mv -T ${DATA} "${DATA}.before-restore-${TIME}"; fi
+mv -T ${DATA}.restore ${DATA}
+${PRUNE_KEPT}
+prune_kept ${DATA}.before-restore-
+`;
+}
