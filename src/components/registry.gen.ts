@@ -49,6 +49,7 @@ import novaAggregates from './nova-aggregates/component.ts';
 import novaCompute from './nova-compute/component.ts';
 import novaHostMapping from './nova-host-mapping.ts';
 import novaSpice from './nova-spice.ts';
+import octavia from './octavia/component.ts';
 import ovnCentral from './ovn-central/component.ts';
 import ovnHost from './ovn-host/component.ts';
 import ovnMirrored from './ovn-mirrored.ts';
@@ -121,6 +122,7 @@ export const COMPONENTS = [
   novaCompute,
   novaHostMapping,
   novaSpice,
+  octavia,
   ovnCentral,
   ovnHost,
   ovnMirrored,
@@ -194,6 +196,7 @@ export type ComponentId =
   | 'nova-compute'
   | 'nova-host-mapping'
   | 'nova-spice'
+  | 'octavia'
   | 'ovn-central'
   | 'ovn-host'
   | 'ovn-mirrored'

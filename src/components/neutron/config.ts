@@ -15,7 +15,7 @@ import {
   dhcpAgents,
   routerAgents,
 } from '../shared/neutron-agents.ts';
-import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../shared/ovn.ts';
+import { ovnClientOptions } from '../shared/ovn.ts';
 import { providerNetworks } from '../shared/provider-networks.ts';
 import { MIDDLEWARE, POLICY, concurrencySection } from '../oslo/sections.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
@@ -112,19 +112,9 @@ export function ml2Conf(ctx: HostContext): ConfigTree {
 }
 
 function ovnSection(ctx: HostContext): OptionTable {
-  const { key, certificate, ca } = tlsFiles(CERTIFICATE);
   const { dns } = ctx.cluster;
   return {
-    ovn_nb_connection: ovnRemote(ctx, 'nb'),
-    ovn_nb_private_key: key,
-    ovn_nb_certificate: certificate,
-    ovn_nb_ca_cert: ca,
-    ovn_sb_connection: ovnRemote(ctx, 'sb'),
-    ovn_sb_private_key: key,
-    ovn_sb_certificate: certificate,
-    ovn_sb_ca_cert: ca,
-    // A database server that lost power: its connection is given up after 10 to 20 s, not 60 to 120.
-    ovsdb_probe_interval: PROBE_INTERVAL_MS,
+    ...ovnClientOptions(ctx, CERTIFICATE),
     // Every router on several gateways with priorities, those with the fewest routers first.
     ovn_l3_scheduler: 'leastloaded',
     ovn_metadata_enabled: true,

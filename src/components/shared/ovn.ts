@@ -1,6 +1,7 @@
 // Where the OVN databases are and how they are reached: for whoever talks to them (northd, every chassis, Neutron).
 // Clients are given all members: they find the leader themselves and go on with another when theirs dies.
 // Manual: ovsdb(7), Connection Methods; ovn-nbctl(8).
+import type { OptionTable } from '../../formats/config-tree.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { sh } from '../../remote/shell.ts';
 
@@ -30,6 +31,23 @@ export function ovnRemote(ctx: ClusterContext, database: OvnDatabase): string {
 /** Files of a certificate that a component asked for. */
 export function tlsFiles(name: string): { readonly key: string; readonly certificate: string; readonly ca: string } {
   return { key: `${TLS}/${name}.key`, certificate: `${TLS}/${name}.crt`, ca: `${TLS}/ca.crt` };
+}
+
+/** `[ovn]` of Neutron and Octavia, with the certificate of this name. */
+export function ovnClientOptions(ctx: ClusterContext, name: string): OptionTable {
+  const { key, certificate, ca } = tlsFiles(name);
+  return {
+    ovn_nb_connection: ovnRemote(ctx, 'nb'),
+    ovn_nb_private_key: key,
+    ovn_nb_certificate: certificate,
+    ovn_nb_ca_cert: ca,
+    ovn_sb_connection: ovnRemote(ctx, 'sb'),
+    ovn_sb_private_key: key,
+    ovn_sb_certificate: certificate,
+    ovn_sb_ca_cert: ca,
+    // A database server that lost power: its connection is given up after 10 to 20 s, not 60 to 120.
+    ovsdb_probe_interval: PROBE_INTERVAL_MS,
+  };
 }
 
 /** Options of ovn-nbctl, ovn-sbctl and ovsdb-client, as shell words. */

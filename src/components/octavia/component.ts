@@ -1,0 +1,105 @@
+// Octavia: on every control host an API behind the VIPs, the driver agent through which providers on that host report
+// status, and housekeeping.
+// Manual: https://docs.openstack.org/octavia/2025.1/admin/
+import { component } from '../../model/component.ts';
+import type { HostContext } from '../../model/component.ts';
+import { OCTAVIA_USER } from '../../model/load-balancing.ts';
+import type { Resource } from '../../model/resource.ts';
+import { configFile } from '../../resources/config-file.ts';
+import { accounts, workersOf } from '../oslo/accounts.ts';
+import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
+import { clientGroup, clientHealth, groupedUnit } from '../oslo/daemons.ts';
+import type { Client } from '../oslo/daemons.ts';
+import { DATABASE_CLIENT } from '../oslo/database.ts';
+import { schema } from '../oslo/db-sync.ts';
+import { apiRule } from '../oslo/failure.ts';
+import { uwsgiUnit } from '../oslo/uwsgi.ts';
+import { workerUnit } from '../oslo/worker-group.ts';
+import { withOvn } from '../shared/networks.ts';
+import { API, CONF, DRIVER_AGENT, HOUSEKEEPING, NAME, apiIni, endpoint, octaviaConf, providersOf } from './config.ts';
+import { CERTIFICATE } from './ovn-provider.ts';
+
+const UNITS = [API, DRIVER_AGENT, HOUSEKEEPING];
+
+const housekeeping: Client = {
+  title: 'Octavia housekeeping',
+  component: NAME,
+  unit: HOUSEKEEPING,
+  peer: { name: 'the database', port: 3306 },
+};
+
+// The API's processes, three listeners of the driver agent, and housekeeping.
+const account = accounts({
+  name: NAME,
+  keystoneUser: OCTAVIA_USER,
+  databases: [NAME],
+  pools: (cluster) => workersOf(cluster, NAME) + 4,
+  messaging: true,
+});
+
+export default component({
+  id: NAME,
+  title: 'Octavia',
+  roles: ['control'],
+  after: ['keystone', 'neutron', 'rabbitmq', 'rabbitmq-mirrored'],
+  when: (cluster) => NAME in cluster.services,
+  packages: [...UNITS, 'python3-ovn-octavia-provider', ...DATABASE_CLIENT, 'python3-memcache', 'uwsgi-plugin-python3'],
+  units: UNITS.map((name) => `${name}.service`),
+  ...account,
+  certificates: (cluster) =>
+    withOvn(cluster) ? [{ name: CERTIFICATE, owner: 'root', group: NAME, uses: ['internal'] }] : [],
+  endpoints: [endpoint],
+  ports: [{ port: endpoint.port, protocol: 'tcp', use: 'internal', from: 'members' }],
+  steps: [
+    { on: 'each', resources: hostResources },
+    { on: 'one', resources: () => [databaseSchema()] },
+    { on: 'members', group: (ctx) => clientGroup(ctx, housekeeping) },
+    {
+      on: 'members',
+      group: (ctx) => apiGroup(ctx, { id: API, component: NAME, unit: API, endpoint, healthPath: '/healthcheck' }),
+    },
+    { on: 'one', resources: (ctx) => [servedThroughVip(ctx, NAME, 'load-balancer')] },
+  ],
+  health: (ctx) => [answersOnHost(ctx, 'Octavia', { endpoint, unit: API }), clientHealth(housekeeping)],
+  failure: ({ cluster, vipOf }) => [
+    apiRule(
+      { cluster },
+      { id: API, title: 'Octavia API', endpoint },
+      {
+        vip: vipOf(NAME, 'public'),
+        requires: ['keystone', 'database', 'neutron-api'],
+        capabilities: ['load-balancer'],
+      },
+    ),
+  ],
+});
+
+function hostResources(ctx: HostContext): readonly Resource[] {
+  const ini = `/etc/octavia/${API}-uwsgi.ini`;
+  const providers = providersOf(ctx.cluster);
+  const secrets = [...account.secrets.map(({ name }) => name), ...providers.flatMap((each) => each.secrets ?? [])];
+  return [
+    configFile(ctx, {
+      path: CONF,
+      format: 'ini',
+      tree: octaviaConf(ctx),
+      mode: '0640',
+      group: NAME,
+      secrets: secrets.map((name) => ctx.secret(name)),
+      notifies: [...UNITS, ...providers.flatMap(({ units = [] }) => units)].map((name) => `unit:${name}`),
+    }),
+    configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
+    ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),
+    ...groupedUnit(ctx, HOUSEKEEPING, workerUnit()),
+  ];
+}
+
+function databaseSchema(): Resource {
+  const log = '/var/log/octavia/octavia-db-manage.log';
+  const command = `runuser -u ${NAME} -- octavia-db-manage --config-file=${CONF} upgrade head >${log} 2>&1`;
+  return schema({
+    name: NAME,
+    package: 'octavia-common',
+    databases: [{ database: NAME, command, firstRows: 'load_balancer', log }],
+  });
+}

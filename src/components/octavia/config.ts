@@ -1,0 +1,100 @@
+// octavia.conf and its API. Options as in Octavia of OpenStack 2025.1.
+// Manual: https://docs.openstack.org/octavia/2025.1/configuration/
+import type { ConfigTree } from '../../formats/config-tree.ts';
+import type { Cluster } from '../../model/cluster.ts';
+import type { EndpointContribution, HostContext } from '../../model/component.ts';
+import { OCTAVIA_USER } from '../../model/load-balancing.ts';
+import { PURGE_AFTER_DAYS } from '../../spec/services/shared.ts';
+import { workersOf } from '../oslo/accounts.ts';
+import { databaseSection } from '../oslo/database.ts';
+import { authtokenSection, clientSection } from '../oslo/identity.ts';
+import { RABBIT, transportUrl } from '../oslo/messaging.ts';
+import { MIDDLEWARE, POLICY } from '../oslo/sections.ts';
+import { uwsgiIni } from '../oslo/uwsgi.ts';
+import { BUSY } from '../shared/balancer.ts';
+import { ovnProvider } from './ovn-provider.ts';
+import type { Provider } from './provider.ts';
+
+export const NAME = 'octavia';
+export const CONF = '/etc/octavia/octavia.conf';
+export const API = 'octavia-api';
+export const DRIVER_AGENT = 'octavia-driver-agent';
+export const HOUSEKEEPING = 'octavia-housekeeping';
+const THREADS = 8;
+
+/** The first one that a cluster has is its default. */
+const PROVIDERS: readonly Provider[] = [ovnProvider];
+
+export function providersOf(cluster: Cluster): readonly Provider[] {
+  return PROVIDERS.filter(({ when }) => when(cluster));
+}
+
+export const endpoint: EndpointContribution = {
+  name: NAME,
+  serviceType: 'load-balancer',
+  serviceName: NAME,
+  port: 9876,
+  path: '',
+  authenticatedPath: '/v2/lbaas/providers',
+  mode: 'http',
+  vips: ['public', 'internal'],
+  backendUse: 'internal',
+  tls: true,
+  balance: 'roundrobin',
+  check: { kind: 'http', path: '/healthcheck', expect: '200' },
+  timeouts: { check: BUSY.check },
+  cutSessionsAfter: BUSY.cutSessionsAfter,
+  uwsgi: { file: `${API}-uwsgi.ini`, threads: THREADS },
+};
+
+export function octaviaConf(ctx: HostContext): ConfigTree {
+  const tree = { ...commonSections(ctx) };
+  for (const { sections } of providersOf(ctx.cluster))
+    for (const [name, options] of Object.entries(sections(ctx))) tree[name] = { ...tree[name], ...options };
+  return tree;
+}
+
+function commonSections(ctx: HostContext): ConfigTree {
+  const providers = providersOf(ctx.cluster);
+  const agents = providers.filter(({ agent }) => agent === true).map(({ name }) => name);
+  const days = Number(ctx.options(NAME)['purgeAfterDays'] ?? PURGE_AFTER_DAYS);
+  const client = clientSection(ctx, OCTAVIA_USER);
+  return {
+    DEFAULT: { host: ctx.host.name, transport_url: transportUrl(ctx, NAME) },
+    api_settings: {
+      enabled_provider_drivers: providers.map(({ name, description }) => `${name}:${description}`).join(','),
+      default_provider_driver: providers[0]?.name ?? '',
+      // It needs Barbican for the certificates.
+      allow_tls_terminated_listeners: false,
+    },
+    driver_agent: { enabled_provider_agents: agents.join(',') },
+    // Nobody consumes them.
+    controller_worker: { event_notifications: false },
+    house_keeping: { load_balancer_expiry_age: days * 86_400 },
+    database: databaseSection(ctx, NAME),
+    keystone_authtoken: authtokenSection(ctx, OCTAVIA_USER, 'load-balancer'),
+    service_auth: client,
+    // The OVN provider ignores valid_interfaces and would call the public endpoint (Launchpad 2110488).
+    neutron: { ...client, endpoint_override: ctx.endpointUrl('network', 'internal') },
+    oslo_messaging: { topic: 'octavia_prov' },
+    oslo_messaging_rabbit: RABBIT,
+    oslo_middleware: MIDDLEWARE,
+    oslo_policy: POLICY,
+  };
+}
+
+export function apiIni(ctx: HostContext): ConfigTree {
+  return uwsgiIni({
+    name: API,
+    endpoint: endpoint.name,
+    address: ctx.address('internal'),
+    port: endpoint.port,
+    wsgiFile: '/usr/bin/octavia-wsgi',
+    modules: ['octavia.api.app'],
+    processes: workersOf(ctx.cluster, NAME),
+    threads: THREADS,
+    directory: '/var/lib/octavia',
+    log: `/var/log/octavia/${API}.log`,
+    messaging: true,
+  });
+}
