@@ -31,6 +31,7 @@ function saidIn(body: string): string {
 function messageIn(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   if ('message' in value && typeof value.message === 'string') return value.message;
+  if ('faultstring' in value && typeof value.faultstring === 'string') return value.faultstring;
   for (const inner of Object.values(value)) {
     const found = messageIn(inner);
     if (found !== undefined) return found;

@@ -13,6 +13,8 @@ export interface KindFacts {
   readonly key?: string;
   /** A microversion that shows the fields used here. */
   readonly version?: string;
+  /** The query string of its deletion. */
+  readonly deleteQuery?: string;
   /** Absent for kinds that belong to no project. */
   readonly projectOf?: (object: ApiObject) => unknown;
   /** Where hastack puts its mark. */
@@ -49,6 +51,12 @@ const KINDS = {
   'floating IP': neutron('floatingip'),
   'security group': neutron('security_group'),
   'security group rule': neutron('security_group_rule'),
+  // With its listeners, pools, members and health monitors.
+  'load balancer': { ...octavia('loadbalancer'), deleteQuery: '?cascade=true' },
+  listener: octavia('listener'),
+  pool: octavia('pool'),
+  'pool member': { ...octavia('member'), path: '/lbaas/pools' },
+  'health monitor': octavia('healthmonitor'),
   alarm: { service: 'alarming', path: '/v2/alarms', projectOf: field('project_id') },
   stack: { service: 'orchestration', path: '/stacks', key: 'stack', projectOf: projectOfStack },
 } as const satisfies Readonly<Record<string, KindFacts>>;
@@ -68,6 +76,10 @@ function cinder(key: string, owner: string): KindFacts {
 function neutron(key: string): KindFacts {
   const path = `/${key.replaceAll('_', '-')}s`;
   return { service: 'network', path, key, projectOf: field('project_id'), markIn: 'description' };
+}
+
+function octavia(key: string): KindFacts {
+  return { service: 'load-balancer', path: `/lbaas/${key}s`, key, projectOf: field('project_id'), markIn: 'tags' };
 }
 
 /** The field `project` is only in an administrator's list; the stack's own URL always names the project. */

@@ -28,6 +28,8 @@ export interface Target extends Checked {
   readonly id: string;
   /** Heat addresses a stack by name and id. */
   readonly name?: string;
+  /** Octavia addresses a member by its pool and id. */
+  readonly pool?: string;
   /** Reads the object, where the deleting token may not see its owner or who else uses it. */
   readonly reader?: Session;
   readonly deadlineMs?: number;
@@ -45,7 +47,9 @@ export async function removeOwned(session: Session, target: Target): Promise<voi
   try {
     const object = await assertOwned(session, target);
     if (target.kind === 'network') await assertNoForeignFloatingIps(target.reader ?? session, target, object);
-    await session.request(OWNED_KINDS[target.kind].service, { ...callFor(target), method: 'DELETE' });
+    const { service, deleteQuery = '' } = OWNED_KINDS[target.kind];
+    const call = callFor(target);
+    await session.request(service, { ...call, path: `${call.path}${deleteQuery}`, method: 'DELETE' });
   } catch (error) {
     if (!isStatus(error, 404)) throw error;
   }
@@ -182,10 +186,11 @@ async function read(session: Session, target: Omit<Target, 'owner'>): Promise<Ap
 }
 
 /** The request that reads one object. */
-export function callFor({ kind, id, name = '', signal, deadlineMs }: Omit<Target, 'owner'>): ApiCall {
+export function callFor({ kind, id, name = '', pool = '', signal, deadlineMs }: Omit<Target, 'owner'>): ApiCall {
   const { path, version } = OWNED_KINDS[kind];
+  const parents: Partial<Record<OwnedKind, readonly string[]>> = { stack: [name], 'pool member': [pool, 'members'] };
   return {
-    path: `${path}${kind === 'stack' ? pathOf(name, id) : pathOf(id)}`,
+    path: `${path}${pathOf(...(parents[kind] ?? []), id)}`,
     signal,
     ...(version === undefined ? {} : { version }),
     ...(deadlineMs === undefined ? {} : { deadlineMs }),

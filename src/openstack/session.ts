@@ -41,6 +41,7 @@ const TYPES = {
   object: ['object-store'],
   metric: ['metric'],
   alarming: ['alarming'],
+  'load-balancer': ['load-balancer'],
 } as const;
 
 export type Service = keyof typeof TYPES;
@@ -222,6 +223,7 @@ function rootOf(service: Service, url: string, projectId: string): string {
     placement: '',
     metric: '',
     alarming: '',
+    'load-balancer': '/v2',
   };
   const suffix = wanted[service];
   // Swift's ends in the project's account, `AUTH_<id>`.
