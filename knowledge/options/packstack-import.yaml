@@ -54,7 +54,6 @@ rows:
     - [MAGNUM_INSTALL, 'yes', 'Magnum, this version does not deploy it']
     - [MANILA_INSTALL, 'yes', 'Manila, this version does not deploy it']
     - [IRONIC_INSTALL, 'yes', 'Ironic, this version does not deploy it']
-    - [LBAAS_INSTALL, 'yes', 'load balancers for users (Octavia today), this version does not deploy it']
     - [NEUTRON_FWAAS, 'yes', 'firewalls on routers, this version does not deploy it; security groups are there']
     - [NEUTRON_VPNAAS, 'yes', 'VPN on routers, this version does not deploy it']
     - [NEUTRON_METERING_AGENT_INSTALL, 'yes', 'counting the traffic of routers, this version does not deploy it']

@@ -122,10 +122,11 @@ network_interface: "eth0"
 neutron_external_interface: "eth1,eth2"
 neutron_plugin_agent: ovn
 enable_cinder: "yes"
-enable_octavia: "yes"
+enable_magnum: "yes"
 enable_designate: "no"
 enable_horizon: "{{ enable_openstack_core | bool }}"
 octavia_keystone_password: hidden-secret
+enable_octavia: "yes"
 `;
 const MULTINODE = `[control]
 ctl[1:3].example.org
@@ -156,7 +157,8 @@ it('takes over globals.yml and inventory of Kolla-Ansible, and asks for addresse
   expect(cluster?.vips).toMatchObject([{ address: '192.0.2.100', dnsName: 'cloud.example.org' }, { name: 'internal' }]);
   expect(new Set(critical)).toEqual(new Set(['spec.missing-address', 'spec.vip-not-on-balancers']));
   expect(out).toMatch(/cluster\.yaml:\d+: the address/);
-  expect(out).toContain(`${globals}:9:1: enable_octavia: this version does not deploy it`);
+  expect(out).toContain(`${globals}:9:1: enable_magnum: this version does not deploy it`);
+  expect(cluster?.services).toHaveProperty('octavia');
   expect(out).toContain(`${globals}:12:1: not taken over: octavia_keystone_password`);
   expect(out).toContain('OS27 Images on one host');
   expect(out).not.toContain('designate');

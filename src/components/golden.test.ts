@@ -53,6 +53,8 @@ const TELEMETRY = cloudCluster({
   },
 });
 
+const OCTAVIA = cloudCluster({ services: { ...cloudCluster().services, octavia: {} } });
+
 const CASES = [
   { name: 'ctl1', host: 'ctl1', folder: '', cluster: identity, wanted: () => true },
   // What a cloud has beyond an identity service, and what its endpoints make of the balancer.
@@ -65,7 +67,12 @@ const CASES = [
   { name: 'ctl1 with the RADOS Gateway', host: 'ctl1', folder: 'radosgw/', cluster: RADOSGW, wanted: ofRadosgw },
   { name: 'ctl1 with telemetry', host: 'ctl1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
   { name: 'cmp1 with telemetry', host: 'cmp1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
+  { name: 'ctl2 with Octavia', host: 'ctl2', folder: '', cluster: OCTAVIA, wanted: ofOctavia },
 ];
+
+function ofOctavia(component: string, path: string): boolean {
+  return component === 'octavia' && path.startsWith('/etc/');
+}
 
 function ofNeutron(component: string): boolean {
   return component.startsWith('neutron');

@@ -27,6 +27,7 @@ import haclusterExporter from './hacluster-exporter.ts';
 import haproxy from './haproxy/component.ts';
 import heat from './heat/component.ts';
 import horizon from './horizon/component.ts';
+import horizonOctavia from './horizon-octavia.ts';
 import hostWatchdog from './host-watchdog.ts';
 import instanceHa from './instance-ha/component.ts';
 import instanceHaGate from './instance-ha-gate.ts';
@@ -100,6 +101,7 @@ export const COMPONENTS = [
   haproxy,
   heat,
   horizon,
+  horizonOctavia,
   hostWatchdog,
   instanceHa,
   instanceHaGate,
@@ -174,6 +176,7 @@ export type ComponentId =
   | 'haproxy'
   | 'heat'
   | 'horizon'
+  | 'horizon-octavia'
   | 'host-watchdog'
   | 'instance-ha'
   | 'instance-ha-gate'

@@ -27,6 +27,7 @@ const cluster = cloudCluster({
     valkey: {},
     gnocchi: {},
     aodh: {},
+    octavia: {},
     swift: { devices: ['/dev/sdb'] },
   },
 });

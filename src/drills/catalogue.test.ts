@@ -62,6 +62,7 @@ const GOLDEN = [
   ['keystone-frozen', 'unit-frozen', 'keystone', 'ctl2', READS],
   ['keystone-killed', 'process-killed', 'keystone', 'ctl2', READS],
   ['keystone-stop', 'unit-stopped', 'keystone', 'ctl2', READS],
+  ['load-balancer-gateway-off', 'host-power-off', undefined, 'ctl2', 'instance-balanced'],
   ['memcached-frozen', 'unit-frozen', 'memcached', 'ctl2', `${READS} dashboard-session`],
   ['memcached-killed', 'process-killed', 'memcached', 'ctl2', `${READS} dashboard-session`],
   ['memory-short', 'memory-exhausted', 'galera', 'ctl3', ALL],

@@ -51,6 +51,7 @@ const WAY: Readonly<Record<ProbeName, readonly string[]>> = {
   'instance-records': DISKS,
   'instance-ping': ['openvswitch', 'ovn-gateway', 'neutron-l3'],
   'instance-tcp': ['openvswitch', 'ovn-gateway', 'neutron-l3'],
+  'instance-balanced': ['openvswitch', 'ovn-gateway'],
   // They share a network: no router is on their way.
   'instance-between': ['openvswitch'],
   // Nothing states what the loss of one of its many steps costs.

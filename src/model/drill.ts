@@ -52,6 +52,7 @@ export const PROBE_NAMES = [
   'rabbitmq-publish',
   'instance-ping',
   'instance-tcp',
+  'instance-balanced',
   'instance-between',
   'instance-disk',
   'instance-records',

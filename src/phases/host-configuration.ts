@@ -14,7 +14,7 @@ import { OPENSTACK_SERVICES } from '../spec/services.ts';
 /** What rules look at, below /. */
 const PATHS = [
   'haproxy', 'keepalived', 'mysql', 'rabbitmq', 'memcached.conf', 'memcached', 'corosync', 'drbd.conf', 'drbd.d', 'nginx', 'apache2',
-  ...new Set([...OPENSTACK_SERVICES.map(({ directory }) => directory), 'octavia', 'masakari', 'masakarimonitors']),
+  ...new Set([...OPENSTACK_SERVICES.map(({ directory }) => directory), 'masakari', 'masakarimonitors']),
   'kolla', 'ceph', 'exports', 'exports.d', 'chrony', 'chrony.conf', 'hosts', 'sysctl.conf', 'sysctl.d', 'security/limits.conf',
   'security/limits.d', 'systemd/system', 'default', 'cron.d', 'xinetd.d', 'hastack/tls', 'libvirt/libvirtd.conf', 'libvirt/qemu.conf',
 ].map((name) => `etc/${name}`); // prettier-ignore

@@ -11,6 +11,7 @@ import { takeSteps } from '../operations/verify/engine.ts';
 import { VERIFY_STEPS } from '../operations/verify/steps.ts';
 import { desktopStep } from '../operations/verify/steps/desktop.ts';
 import { COMPUTE_VERSION } from '../operations/verify/steps/instances.ts';
+import { loadBalancerStep } from '../operations/verify/steps/load-balancer.ts';
 import { awaitMoved, moveLive } from '../operations/verify/steps/migration.ts';
 import { neighboursStep, writersStep } from '../operations/verify/steps/neighbours.ts';
 import { commandAt, instance, onInstance, outsideStep } from '../operations/verify/steps/reach.ts';
@@ -52,6 +53,7 @@ export async function probedInstance(
   const wanted = [
     ...upToReached,
     ...(probes.has('desktop-echo') && bench.tools.portal !== undefined ? [desktopStep] : []),
+    ...(probes.has('instance-balanced') ? [loadBalancerStep] : []),
     ...(records || probes.has('instance-disk') ? [volumeStep, attachStep] : []),
     ...(records && drills.some(({ neighbours }) => neighbours === true) ? [neighboursStep] : []),
     ...drills.flatMap(({ writersOn }) => (records && writersOn !== undefined ? [writersStep(writersOn)] : [])),
@@ -79,6 +81,7 @@ function reachedBy(run: Run, bench: Bench): ProbedInstance['reached'] {
   const [, other] = need(bench, 'instances');
   return {
     floatingAddress,
+    balancedAddress: bench.made.balancedAddress,
     desktop: bench.made.desktop,
     writes: disk === '' ? undefined : commandAt(bench, floatingAddress, writeForEver(disk)),
     recorders:

@@ -171,7 +171,7 @@ describe('ceph: images and volumes on sto1 to sto3', () => {
     'host/cmp1 → disk-io ok, instance-survival part',
     'external/operator → disk-io ok',
   ]);
-  describe('with Octavia, which is only planned', () => {
+  describe('with Octavia', () => {
     const octavia: Change = ['\nservices:\n', '\nservices:\n  octavia: true\n'];
     table('ceph', ['process/ctl1/octavia-api/frozen → load-balancer 2.8'], [octavia]);
   });

@@ -36,7 +36,8 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
       (other) => SERVICES[name].needs?.includes(other) === true && (!isDeployed(other) || lacksOne(other)),
     );
   const placed = wanted
-    .filter((name) => !lacksOne(name) && (planned === true || isDeployed(name)))
+    .filter((name) => !lacksOne(name) && !lacksProvider(spec, preset, name))
+    .filter((name) => (planned === true || isDeployed(name)))
     .map((name): readonly [string, ServiceOptions] => {
       const given = { ...own(preset.options, name), ...optionsOf(spec, name) };
       const asked = name === 'cinder' ? { ...given, ...onShare(spec, defaults) } : given;
@@ -119,6 +120,13 @@ export function waitsForStore(spec: ClusterSpec, preset: Preset, name: ServiceNa
   if ('share' in optionsOf(spec, 'drbd')) return false;
   const ceph = own(spec.services, 'ceph');
   return ceph === undefined ? !servicesOf(preset).includes('ceph') : ceph === false;
+}
+
+/** Without OVN, Octavia is left out until the spec has amphorae. */
+export function lacksProvider(spec: ClusterSpec, preset: Preset, name: ServiceName): boolean {
+  if (name !== 'octavia' || (own(spec.services, name) ?? false) === false) return false;
+  const { backend } = { ...own(preset.options, 'neutron'), ...optionsOf(spec, 'neutron') };
+  return backend === 'ovs' && (optionsOf(spec, name)['amphora'] ?? false) === false;
 }
 
 /** Swift is left out until the spec names its disks. */

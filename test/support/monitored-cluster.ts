@@ -29,10 +29,10 @@ export function monitoredCluster(): Cluster {
   };
 }
 
-/** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops, Swift or Valkey. */
+/** No spec gives Galera and a mirror at once, but every alert is about one of them, or about desktops, Swift, Valkey or Octavia. */
 function withMirror(cluster: Cluster): Cluster {
   const more = { drbd: PAIR, mariadb: PAIR, desktops: CONTROLLERS, swift: { ...CONTROLLERS, devices: ['/dev/sdc'] } };
-  return { ...cluster, services: { ...cluster.services, ...more, valkey: CONTROLLERS } };
+  return { ...cluster, services: { ...cluster.services, ...more, valkey: CONTROLLERS, octavia: CONTROLLERS } };
 }
 
 export function monitoredContext(cluster = withAcme(withMirror(monitoredCluster()))): ClusterContext {

@@ -20,7 +20,9 @@ export function settingsText(ctx: HostContext): string {
   const lines = Object.entries(settings)
     .filter(([, value]) => value !== null)
     .map(([name, value]) => `${name} = ${python(value)}`);
-  return `${managedHeader('#')}${lines.join('\n')}\n`;
+  // The line restarts Horizon, which reads its panels only when it starts.
+  const panels = 'octavia' in ctx.cluster.services ? '# With the panel of python3-octavia-dashboard.\n' : '';
+  return `${managedHeader('#')}${panels}${lines.join('\n')}\n`;
 }
 
 function ownSettings(ctx: HostContext): Record<string, Python> {

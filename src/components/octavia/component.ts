@@ -17,7 +17,9 @@ import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { withOvn } from '../shared/networks.ts';
 import { API, CONF, DRIVER_AGENT, HOUSEKEEPING, NAME, apiIni, endpoint, octaviaConf, providersOf } from './config.ts';
+import { agentGroup, agentHealth, agentRule, agentUnit } from './driver-agent.ts';
 import { CERTIFICATE } from './ovn-provider.ts';
+import { watchdog } from './watchdog.ts';
 
 const UNITS = [API, DRIVER_AGENT, HOUSEKEEPING];
 
@@ -53,24 +55,28 @@ export default component({
   steps: [
     { on: 'each', resources: hostResources },
     { on: 'one', resources: () => [databaseSchema()] },
+    // Before the API, which waits for its sockets.
+    { on: 'members', group: agentGroup },
     { on: 'members', group: (ctx) => clientGroup(ctx, housekeeping) },
     {
       on: 'members',
       group: (ctx) => apiGroup(ctx, { id: API, component: NAME, unit: API, endpoint, healthPath: '/healthcheck' }),
     },
+    { on: 'each', resources: watchdog },
     { on: 'one', resources: (ctx) => [servedThroughVip(ctx, NAME, 'load-balancer')] },
   ],
-  health: (ctx) => [answersOnHost(ctx, 'Octavia', { endpoint, unit: API }), clientHealth(housekeeping)],
+  health: (ctx) => [answersOnHost(ctx, 'Octavia', { endpoint, unit: API }), ...agentHealth(ctx), clientHealth(housekeeping)],
   failure: ({ cluster, vipOf }) => [
     apiRule(
       { cluster },
       { id: API, title: 'Octavia API', endpoint },
       {
         vip: vipOf(NAME, 'public'),
-        requires: ['keystone', 'database', 'neutron-api'],
+        requires: ['keystone', 'database', 'neutron-api', DRIVER_AGENT],
         capabilities: ['load-balancer'],
       },
     ),
+    agentRule(),
   ],
 });
 
@@ -90,6 +96,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     }),
     configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
     ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),
+    ...groupedUnit(ctx, DRIVER_AGENT, agentUnit()),
     ...groupedUnit(ctx, HOUSEKEEPING, workerUnit()),
   ];
 }

@@ -67,7 +67,7 @@ function commonSections(ctx: HostContext): ConfigTree {
       // It needs Barbican for the certificates.
       allow_tls_terminated_listeners: false,
     },
-    driver_agent: { enabled_provider_agents: agents.join(',') },
+    driver_agent: { enabled_provider_agents: agents.join(','), provider_agent_shutdown_timeout: 10 },
     // Nobody consumes them.
     controller_worker: { event_notifications: false },
     house_keeping: { load_balancer_expiry_age: days * 86_400 },

@@ -13,7 +13,8 @@ export const ovnProvider: Provider = {
   agent: true,
   sections: (ctx) => ({
     ovn: {
-      ...ovnClientOptions(ctx, CERTIFICATE),
+      // For every change the API first asks the first server for the schema, with no time-out: let that be its own host.
+      ...ovnClientOptions(ctx, CERTIFICATE, ctx.host.name),
       // The default backs off to three minutes between attempts while the databases are away.
       ovsdb_retry_max_interval: 5,
     },

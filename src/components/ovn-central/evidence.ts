@@ -58,7 +58,7 @@ timeout 5 ovn-appctl -t ${controlSocket(database)} cluster/status ${schema} 2>/d
 }).join('');
 
 export const READ_EVIDENCE = `${UNIT_STATE}${ASK}
-for unit in $(systemctl list-units --plain --no-legend --state=active 'neutron-*.service' ovn-northd.service 2>/dev/null | cut -d' ' -f1); do
+for unit in $(systemctl list-units --plain --no-legend --state=active 'neutron-*.service' octavia-api.service octavia-driver-agent.service ovn-northd.service 2>/dev/null | cut -d' ' -f1); do
   printf 'client %s %s\\n' "$unit" "$(systemctl show --timestamp=unix -P ActiveEnterTimestamp -- "$unit" | tr -d @)"
 done
 if systemctl --quiet is-active ovn-controller.service 2>/dev/null; then

@@ -15,7 +15,7 @@ const RECONNECT_SECONDS = 20;
 
 export function ovnRecovery(ctx: ClusterContext): Recovery<OvnEvidence> {
   const hosts = ctx.members('ovn-central').map((host) => host.name);
-  const clients = ['neutron', 'ovn-host', 'neutron-ovn-metadata'].flatMap((id) =>
+  const clients = ['neutron', 'ovn-host', 'neutron-ovn-metadata', 'octavia'].flatMap((id) =>
     ctx.members(id).map(({ name }) => name),
   );
   const members: OvnMembers = {

@@ -36,6 +36,7 @@ const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWo
   radosgw: { fixed: 1024 },
   gnocchi: { fixed: 320, perWorker: 128 },
   ceilometer: { fixed: 256 },
+  octavia: { fixed: 512, perWorker: 192 },
   aodh: { fixed: 576, perWorker: 128 },
 };
 /** Swift's storage servers and their daemons. */

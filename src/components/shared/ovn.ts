@@ -22,8 +22,9 @@ export type OvnDatabase = keyof typeof OVN_DATABASES;
 export const OVN_DATABASE_NAMES = ['nb', 'sb'] as const satisfies readonly OvnDatabase[];
 
 /** `ssl:10.10.10.11:6641,ssl:10.10.10.12:6641,…` */
-export function ovnRemote(ctx: ClusterContext, database: OvnDatabase): string {
+export function ovnRemote(ctx: ClusterContext, database: OvnDatabase, first?: string): string {
   return [...ctx.members('ovn-central'), ...ctx.members('ovn-mirrored')]
+    .toSorted((a, b) => Number(b.name === first) - Number(a.name === first))
     .map((host) => `ssl:${bracketed(ctx.addressOf(host.name, 'internal'))}:${OVN_DATABASES[database].port}`)
     .join(',');
 }
@@ -34,14 +35,14 @@ export function tlsFiles(name: string): { readonly key: string; readonly certifi
 }
 
 /** `[ovn]` of Neutron and Octavia, with the certificate of this name. */
-export function ovnClientOptions(ctx: ClusterContext, name: string): OptionTable {
+export function ovnClientOptions(ctx: ClusterContext, name: string, first?: string): OptionTable {
   const { key, certificate, ca } = tlsFiles(name);
   return {
-    ovn_nb_connection: ovnRemote(ctx, 'nb'),
+    ovn_nb_connection: ovnRemote(ctx, 'nb', first),
     ovn_nb_private_key: key,
     ovn_nb_certificate: certificate,
     ovn_nb_ca_cert: ca,
-    ovn_sb_connection: ovnRemote(ctx, 'sb'),
+    ovn_sb_connection: ovnRemote(ctx, 'sb', first),
     ovn_sb_private_key: key,
     ovn_sb_certificate: certificate,
     ovn_sb_ca_cert: ca,

@@ -26,5 +26,6 @@ export const EN_COMPONENTS: Readonly<Record<string, string>> = {
   valkey: 'Valkey',
   gnocchi: 'Gnocchi (metrics)',
   ceilometer: 'Ceilometer (metering)',
+  octavia: 'Octavia (load balancers)',
   aodh: 'Aodh (alarms)',
 };

@@ -34,6 +34,7 @@ import keystoneDrainedStop from './keystone-drained-stop.ts';
 import keystoneFrozen from './keystone-frozen.ts';
 import keystoneKilled from './keystone-killed.ts';
 import keystoneStop from './keystone-stop.ts';
+import loadBalancerGatewayOff from './load-balancer-gateway-off.ts';
 import memcachedFrozen from './memcached-frozen.ts';
 import memcachedKilled from './memcached-killed.ts';
 import memoryShort from './memory-short.ts';
@@ -105,6 +106,7 @@ export const DRILLS = [
   keystoneFrozen,
   keystoneKilled,
   keystoneStop,
+  loadBalancerGatewayOff,
   memcachedFrozen,
   memcachedKilled,
   memoryShort,
@@ -177,6 +179,7 @@ export type DrillId =
   | 'keystone-frozen'
   | 'keystone-killed'
   | 'keystone-stop'
+  | 'load-balancer-gateway-off'
   | 'memcached-frozen'
   | 'memcached-killed'
   | 'memory-short'

@@ -59,6 +59,7 @@ export type ProbeConfig =
   | (HttpTiming & { readonly probe: 'dashboard-session'; readonly url: string; readonly login: KeystoneLogin })
   | (Timing & { readonly probe: 'instance-ping'; readonly address: string })
   | (Timing & { readonly probe: 'instance-tcp'; readonly address: string })
+  | (Timing & { readonly probe: 'instance-balanced'; readonly address: string })
   /** The command says a line for every ping from there: readPings. */
   | (Timing & { readonly probe: 'instance-between'; readonly command: readonly [string, ...string[]] })
   | (HttpTiming & { readonly probe: 'instance-boot'; readonly booted: BootedInstance })
@@ -106,6 +107,7 @@ export function describeProbe(config: ProbeConfig): string {
   }
   if (config.probe === 'instance-ping') return `ping an instance at its floating address ${config.address}`;
   if (config.probe === 'instance-tcp') return `connect to the ssh port of an instance at ${config.address}`;
+  if (config.probe === 'instance-balanced') return `connect to a load balancer at ${config.address}`;
   if (config.probe === 'instance-between') return 'ping one instance from another, on the network they share';
   if (config.probe === 'instance-boot') return 'make an instance, wait until it is active, remove it';
   if (config.probe === 'instance-disk') return 'write to a volume in an instance, past its cache';
@@ -136,6 +138,8 @@ export interface ProbeTargets {
   /** Absent where none was made. */
   readonly instance?: {
     readonly floatingAddress: string;
+    /** The floating IP of a load balancer for its ssh port; absent where none was made. */
+    readonly balancedAddress?: string | undefined;
     /** Writes to a volume in it, one line per block; absent where it has none. */
     readonly writes?: readonly [string, ...string[]] | undefined;
     /** It and its neighbours on the same host, for records with this tag; absent where it has none. */
@@ -164,6 +168,7 @@ export const PERIOD_MS: Readonly<Record<ProbeName, number>> = {
   'rabbitmq-publish': 150,
   'instance-ping': 100,
   'instance-tcp': 500,
+  'instance-balanced': 500,
   'instance-between': 500,
   'instance-disk': 250,
   'instance-records': 1000,
@@ -217,6 +222,7 @@ export function probeConfigs(targets: ProbeTargets, run: string, queueLeader?: s
     },
     ...queueConfig(targets, run, queueLeader),
     ...instanceConfig(targets),
+    ...balancerConfig(targets),
     ...recordsConfig(targets, run),
     ...dashboardConfig(targets),
     ...desktopConfig(targets),
@@ -268,6 +274,12 @@ function instanceConfig({ instance }: ProbeTargets): readonly ProbeConfig[] {
           } as const,
         ]),
   ];
+}
+
+function balancerConfig({ instance }: ProbeTargets): readonly ProbeConfig[] {
+  const address = instance?.balancedAddress;
+  if (address === undefined) return [];
+  return [{ probe: 'instance-balanced', address, periodMs: PERIOD_MS['instance-balanced'], deadlineMs: 1000 }];
 }
 
 function recordsConfig({ instance }: ProbeTargets, run: string): readonly ProbeConfig[] {

@@ -212,7 +212,7 @@ async function prepareAsking(
     const echo = await echoClient({ host: config.host, port: config.port, clock });
     return { ask: async () => ((await echo.ask(deadlineMs)) ? undefined : 'timeout'), close: () => echo.close() };
   }
-  if (config.probe === 'instance-tcp') return prepareConnecting(config, clock);
+  if (config.probe === 'instance-tcp' || config.probe === 'instance-balanced') return prepareConnecting(config, clock);
   if (config.probe === 'desktop-echo') return prepareEcho(config, clock);
   if (config.probe === 'instance-disk') {
     const writes = diskWrites(config.command, clock);
@@ -256,7 +256,7 @@ async function prepareEcho(config: Extract<ProbeConfig, { probe: 'desktop-echo' 
 }
 
 function prepareConnecting(
-  { address, deadlineMs }: Extract<ProbeConfig, { probe: 'instance-tcp' }>,
+  { address, deadlineMs }: Extract<ProbeConfig, { probe: 'instance-tcp' | 'instance-balanced' }>,
   clock: Clock,
 ): Asking {
   const ask = async (): Promise<Outcome> => {

@@ -75,6 +75,8 @@ export interface Made {
   flavorId?: string;
   instances?: readonly Instance[];
   floatingAddress?: string;
+  /** The floating IP of a load balancer over both instances. */
+  balancedAddress?: string;
   /** Floating addresses of more instances on the host of the first one. */
   neighbours?: readonly string[];
   /** The first instance, if its screen counts keys. */

@@ -6,6 +6,7 @@ import { dashboardStep } from './steps/dashboard.ts';
 import { desktopStep } from './steps/desktop.ts';
 import { imageStep } from './steps/image.ts';
 import { flavorStep, instancesStep, keyStep } from './steps/instances.ts';
+import { loadBalancerStep } from './steps/load-balancer.ts';
 import { migrationStep } from './steps/migration.ts';
 import { networkStep, routerStep, securityGroupStep } from './steps/networks.ts';
 import { objectStep } from './steps/object.ts';
@@ -31,6 +32,7 @@ export const VERIFY_STEPS: readonly VerifyStep[] = [
   outsideStep,
   betweenStep,
   outwardStep,
+  loadBalancerStep,
   consoleStep,
   desktopStep,
   volumeStep,

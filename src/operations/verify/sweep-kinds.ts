@@ -39,6 +39,8 @@ export interface Kind {
   readonly service: Service;
   readonly list: (where: Where) => Promise<readonly Item[]>;
   readonly remove: (where: Where, item: Item) => Promise<unknown>;
+  /** Later kinds are left alone until none of this one is left. */
+  readonly holdsRest?: true;
 }
 
 export const STACKS: Kind = { ...projectKind('stack', 'show_hidden=true'), remove: removeStack };
@@ -51,6 +53,8 @@ export const PROJECT_KINDS: readonly Kind[] = [
   projectKind('volume backup'),
   projectKind('volume snapshot'),
   projectKind('volume'),
+  // Octavia deletes their ports and security groups itself, and fails on a network that is half gone.
+  { ...neutronKind('load balancer'), remove: removeBalancer, holdsRest: true },
   { ...neutronKind('router'), remove: removeRouter },
   {
     ...projectKind('port'),
@@ -224,6 +228,13 @@ async function removeInstance(where: Where, item: Item): Promise<void> {
   const { status, locked } = await assertOwned(where.admin, target);
   if (status === 'REBUILD') throw new Error('it is being started on another host');
   await (locked === true ? removeOwned(where.admin, target) : removeAsMember(where, target));
+}
+
+/** Octavia refuses while it is PENDING. */
+async function removeBalancer(where: Where, item: Item): Promise<void> {
+  const status = 'provisioning_status' in item ? String(item.provisioning_status) : '';
+  if (status.startsWith('PENDING')) throw new Error(`it is in ${status}`);
+  await removeAsMember(where, targetIn(where, 'load balancer', item));
 }
 
 /** As administrator, who sees other projects' ports on it. With one of those the router stays untouched. */

@@ -140,7 +140,9 @@ export async function emptyProject(where: Where): Promise<readonly string[]> {
   for (const kind of PROJECT_KINDS) {
     // Kinds are in order of dependence; what is left of one makes those that hold it wait.
     // oxlint-disable-next-line no-await-in-loop
-    found.push(...(await findAll({ kind, ours: () => true, remove: true }, where)));
+    const left = await findAll({ kind, ours: () => true, remove: true }, where);
+    found.push(...left);
+    if (kind.holdsRest === true && left.length > 0) break;
   }
   return found;
 }

@@ -27,6 +27,7 @@ async function cloudWith(options: FakeCloudOptions = {}): Promise<FakeCloud> {
 
 /** The fake cloud has no portal and no telemetry: desktop-edge.test.ts and telemetry.test.ts of test/real take these steps. */
 const NOT_FAKED = [
+  { name: 'load-balancer', reason: 'octavia is not deployed' },
   { name: 'desktop', reason: 'desktops is not deployed' },
   { name: 'measure', reason: 'ceilometer is not deployed' },
   { name: 'alarm', reason: 'aodh is not deployed' },

@@ -6,7 +6,6 @@ import type { ServiceRules } from './context.ts';
 import { cinder, imageServer, swift } from './images-volumes.ts';
 import { computeRules } from './instances.ts';
 import { neutron } from './networks.ts';
-import { octavia } from './others.ts';
 import { activeStandby, drbd, mariadb, pacemaker } from './pacemaker.ts';
 
 const RULES: Readonly<Record<string, ServiceRules>> = {
@@ -16,7 +15,6 @@ const RULES: Readonly<Record<string, ServiceRules>> = {
   mariadb,
   neutron,
   nova: computeRules,
-  octavia,
   pacemaker,
   swift,
 };

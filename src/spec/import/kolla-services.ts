@@ -13,6 +13,7 @@ import {
   entry,
   mapping,
   neutronEntries,
+  octaviaEntry,
 } from './services.ts';
 
 export function servicesOf(settings: Settings, hosts: readonly FoundHost[]): readonly Said[] {
@@ -30,6 +31,7 @@ export function servicesOf(settings: Settings, hosts: readonly FoundHost[]): rea
     ...TELEMETRY.flatMap((name) =>
       settings.takeSwitch(`enable_${name}`) ? [{ value: `${name}: true`, from: `enable_${name}` }] : [],
     ),
+    ...(settings.takeSwitch('enable_octavia') ? [octaviaEntry('enable_octavia')] : []),
     ...(settings.takeSwitch('enable_horizon', core) ? [] : [{ value: 'horizon: false', from: 'enable_horizon' }]),
     ...monitoringOf(settings),
   ];

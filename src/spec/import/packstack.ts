@@ -18,6 +18,7 @@ import {
   lvmEntry,
   mapping,
   neutronEntries,
+  octaviaEntry,
   newCephOn,
 } from './services.ts';
 
@@ -96,6 +97,7 @@ function servicesOf(answers: Answers, hosts: readonly FoundHost[]): readonly Sai
       const key = `${name.toUpperCase()}_INSTALL`;
       return answers.takeSwitch(key) === true ? [{ value: `${name}: true`, from: `CONFIG_${key}` }] : [];
     }),
+    ...(answers.takeSwitch('LBAAS_INSTALL') === true ? [octaviaEntry('CONFIG_LBAAS_INSTALL')] : []),
     ...(answers.takeSwitch('HORIZON_INSTALL') === false
       ? [{ value: 'horizon: false', from: 'CONFIG_HORIZON_INSTALL' }]
       : []),

@@ -50,6 +50,14 @@ export function neutronEntries(hosts: readonly FoundHost[], agent: Said | undefi
   ];
 }
 
+/** With Open vSwitch agents, `check` then says that it needs amphorae. */
+export function octaviaEntry(from: string): Said {
+  return {
+    value: 'octavia: true',
+    from: `${from}; OVN provider, for TCP and UDP; HTTP rules and PROXY need octavia.amphora`,
+  };
+}
+
 export function lvmEntry(group: Said | undefined, from: string): Said {
   return {
     value: `store: lvm, volumeGroup: ${JSON.stringify(group?.value ?? 'cinder-volumes')}`,

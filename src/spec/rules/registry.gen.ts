@@ -37,6 +37,7 @@ import noExternalNetwork from './no-external-network.ts';
 import noFencing from './no-fencing.ts';
 import noRecipients from './no-recipients.ts';
 import notDeployable from './not-deployable.ts';
+import octaviaProvider from './octavia-provider.ts';
 import onTrial from './on-trial.ts';
 import optionWithoutEffect from './option-without-effect.ts';
 import overlappingNetworks from './overlapping-networks.ts';
@@ -106,6 +107,7 @@ export const SPEC_RULES = [
   noFencing,
   noRecipients,
   notDeployable,
+  octaviaProvider,
   onTrial,
   optionWithoutEffect,
   overlappingNetworks,
@@ -176,6 +178,7 @@ export type SpecRuleFile =
   | 'no-fencing'
   | 'no-recipients'
   | 'not-deployable'
+  | 'octavia-provider'
   | 'on-trial'
   | 'option-without-effect'
   | 'overlapping-networks'

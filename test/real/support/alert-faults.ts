@@ -244,7 +244,7 @@ END`;
 /**
  * These need more than a script: a mail server that is away (monitoring.test.ts), a full cloud (monitoring-room.test.ts),
  * an ACME server that is down (acme.test.ts), a user of the portal (desktop-edge.test.ts), Swift (swift.test.ts),
- * Valkey (telemetry.test.ts).
+ * Valkey (telemetry.test.ts), Octavia (octavia.test.ts).
  */
 export const OWN_TESTS = [
   'AlertsUndelivered',
@@ -253,4 +253,5 @@ export const OWN_TESTS = [
   'ScreensFail',
   'ObjectDiskFailed',
   'ValkeyNearlyFull',
+  'LoadBalancerFailed',
 ];

@@ -88,10 +88,10 @@ const SERVICES: readonly RuleCase[] = [
   {
     rule: 'not-deployable',
     why: 'a service',
-    edits: [['  keystone: {', '  octavia: true\n  keystone: {']],
-    line: 'octavia:',
-    says: /Octavia/,
-    follow: [['octavia: true', 'octavia: false']],
+    edits: [['  keystone: {', '  vdi-edge: true\n  keystone: {']],
+    line: 'vdi-edge:',
+    says: /desktops replaces it/,
+    follow: [['vdi-edge: true', 'vdi-edge: false']],
   },
   {
     rule: 'not-deployable',

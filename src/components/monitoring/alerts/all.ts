@@ -8,6 +8,7 @@ import { database } from './database.ts';
 import { desktops } from './desktops.ts';
 import { hosts } from './hosts.ts';
 import { itself } from './itself.ts';
+import { loadBalancers } from './load-balancers.ts';
 import { messaging } from './messaging.ts';
 import { mirror } from './mirror.ts';
 import { objects } from './objects.ts';
@@ -16,5 +17,5 @@ import { telemetry } from './telemetry.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
   const subjects = [hosts, balancers, database, mirror, messaging, pacemaker, ceph, objects, desktops, telemetry];
-  return [...subjects, care, itself].flatMap((alerts) => alerts(ctx));
+  return [...subjects, loadBalancers, care, itself].flatMap((alerts) => alerts(ctx));
 }

@@ -1,5 +1,6 @@
 // From outside to the first instance through its floating address; through it to the second one, on its other host;
 // from the second one, which has no floating address, out again through the router's SNAT.
+import type { GuestResult } from '../../../remote/guest-ssh.ts';
 import { sh } from '../../../remote/shell.ts';
 import { awaitState, need } from '../bench.ts';
 import type { Bench } from '../bench.ts';
@@ -131,7 +132,7 @@ export function commandAt(bench: Bench, address: string, text: string): readonly
   return bench.tools.guests.argv({ address, user }, asRoot(user, text));
 }
 
-function userOf({ settings }: Bench): string {
+export function userOf({ settings }: Bench): string {
   return settings.image?.user ?? 'root';
 }
 
@@ -151,7 +152,7 @@ async function runOn(bench: Bench, { index, text, seconds }: OnInstance, signal:
   });
 }
 
-function said({ code, stdout, stderr }: { readonly code: number; readonly stdout: string; readonly stderr: string }) {
+export function said({ code, stdout, stderr }: GuestResult): string {
   const words = (stderr.trim() || stdout.trim()).split('\n').slice(-2).join(' ');
   return `${words === '' ? 'nothing was said' : words} (${code === 124 ? 'its time was up' : `exit status ${code}`})`;
 }

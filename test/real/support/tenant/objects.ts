@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Lab } from '../../../../src/lab/context.ts';
 import { guestImage } from '../../../../src/lab/guest-image.ts';
 import type { Fields, StockClient } from '../stock-client.ts';
+import { LOAD_BALANCER } from './load-balancer.ts';
 import { RESIDENT, type TenantState, tenantFile } from './state.ts';
 import { CONTAINER } from './stored-objects.ts';
 
@@ -128,6 +129,7 @@ export const OBJECTS: readonly TenantObject[] = [
     after: ['private-image'],
     create: `${BOOT} --port from-image --image private-image from-image`,
   },
+  LOAD_BALANCER,
   ...portAndFloatingIp('from-volume', ['cinder']),
   {
     ...SERVER,
