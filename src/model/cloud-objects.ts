@@ -20,6 +20,9 @@ export const OBJECT_KINDS = [
   'router',
   'security group',
   'instance',
+  'load balancer',
+  'listener',
+  'floating IP',
 ] as const;
 export type ObjectKind = (typeof OBJECT_KINDS)[number];
 
@@ -181,6 +184,21 @@ export function ownName(key: string): string {
 /** `Default/physics/lan` → `Default/physics`. */
 export function outerKey(key: string): string {
   return key.slice(0, Math.max(0, key.lastIndexOf('/')));
+}
+
+/** `tcp:80`: the last name in the key of a listener. */
+export function listenerName(protocol: string, port: number): string {
+  return `${protocol.toLowerCase()}:${port}`;
+}
+
+/** `web1:8080`. `name`: an instance or an address. */
+export function memberText(name: string, port: number): string {
+  return `${name}:${port}`;
+}
+
+export function memberIn(text: string): { readonly name: string; readonly port: number } {
+  const at = text.lastIndexOf(':');
+  return { name: text.slice(0, at), port: Number(text.slice(at + 1)) };
 }
 
 /** For people: `network physics/lan`, `role member of anna in physics`. */

@@ -21,6 +21,7 @@ export interface LoadBalancer {
   readonly vip_port_id: string;
   readonly vip_subnet_id: string;
   readonly vip_network_id: string;
+  readonly listeners: readonly { readonly id: string }[];
   readonly tags: readonly string[];
 }
 
@@ -90,13 +91,16 @@ export async function removeLoadBalancer(octavia: Octavia, id: string, owner: Ow
   if ((await untilSettled(octavia, id)) === undefined) return;
   await removeOwned(octavia.session, { kind: 'load balancer', id, owner, signal: octavia.signal });
   const left = await untilSettled(octavia, id);
-  if (left !== undefined) throw failed(id, `could not be deleted and is in ${left.provisioning_status}`);
+  if (left !== undefined) throw failed(id, `(${left.name}) could not be deleted and is in ${left.provisioning_status}`);
 }
 
 export async function untilActive(octavia: Octavia, id: string): Promise<LoadBalancer> {
   const balancer = await untilSettled(octavia, id);
   if (balancer?.provisioning_status === 'ACTIVE') return balancer;
-  throw failed(id, balancer === undefined ? 'was deleted meanwhile' : `is in ${balancer.provisioning_status}`);
+  throw failed(
+    id,
+    balancer === undefined ? 'was deleted meanwhile' : `(${balancer.name}) is in ${balancer.provisioning_status}`,
+  );
 }
 
 /** Waits while it is PENDING. Undefined: it is gone. */

@@ -184,6 +184,7 @@ export const QUOTAS = {
     secgroups: 'security_group',
     secgroupRules: 'security_group_rule',
   },
+  'load-balancer': { loadBalancers: 'load_balancer' },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 function quotas(raw: RawCloud, names: Names): readonly FoundObject[] {
@@ -197,6 +198,7 @@ function quotas(raw: RawCloud, names: Names): readonly FoundObject[] {
       ...limits(QUOTAS.volume, raw.volumeQuotas.get(id)),
       // Absent from the list: the defaults, whatever they are.
       ...limits(QUOTAS.network, network.get(id)),
+      ...limits(QUOTAS['load-balancer'], raw.balancerQuotas.get(id)),
       ...(objectStorage !== undefined && { objectStorage }),
     };
     return [{ kind: 'quota' as const, key, id, made: false, fields }];

@@ -13,7 +13,9 @@ export class Ids {
 
   /** `roles`: ids by the names of Keystone's roles. */
   constructor(found: readonly FoundObject[], roles: ReadonlyMap<string, string>) {
-    this.known = new Map(found.map(({ kind, key, id }) => [`${kind} ${key}`, id]));
+    // Of several with one name, hastack's own is meant.
+    const ownLast = found.toSorted((a, b) => Number(a.made) - Number(b.made));
+    this.known = new Map(ownLast.map(({ kind, key, id }) => [`${kind} ${key}`, id]));
     this.roles = roles;
   }
 

@@ -1,7 +1,9 @@
 // What lives in what would be removed: asked before the question whether it may go.
 import { plural } from '../../lib/text.ts';
 import type { FoundObject } from '../../model/cloud-objects.ts';
+import { textIn } from './maker.ts';
 import type { Making } from './maker.ts';
+import { balancersIn } from './raw-balancers.ts';
 import { listIn } from './raw.ts';
 import type { List, RawImage } from './raw.ts';
 
@@ -13,9 +15,18 @@ interface Inhabitant {
 const MOST_NAMES = 5;
 
 /** `2 instances (web, db), 1 volume`; empty when nothing does. */
-export async function livesIn(reader: Pick<Making, 'session' | 'signal'>, { kind, id }: FoundObject): Promise<string> {
+export async function livesIn(
+  reader: Pick<Making, 'session' | 'signal'>,
+  { kind, id, fields }: FoundObject,
+): Promise<string> {
   if (kind === 'instance') return 'all that is on its disk';
-  const counted = await countedIn({ kind, id }, listIn(reader));
+  if (kind === 'load balancer') return plural(Number(fields['listeners']), 'listener');
+  if (kind === 'floating IP') return `the address ${textIn(fields['address'])}`;
+  const balancers = kind === 'project' ? await balancersIn(reader, id) : [];
+  const counted = [
+    ...(await countedIn({ kind, id }, listIn(reader))),
+    { one: 'load balancer', several: 'load balancers', items: balancers },
+  ];
   return counted
     .filter(({ items }) => items.length > 0)
     .map(({ one, several, items }) => `${plural(items.length, one, several)}${namesOf(items)}`)

@@ -150,7 +150,7 @@ export const quotaMaker: Maker = {
     if (limit === 'objectStorage') return setAccountQuota(making, id, -1);
     const service = QUOTA_SERVICES.find((each) => limit in QUOTAS[each]) ?? 'compute';
     const { path, body } = quotaPlace(service, id);
-    const everybody = `${service} GET ${path}/${service === 'network' ? 'default' : 'defaults'}` as const;
+    const everybody = `${service} GET ${path}/${body === 'quota' ? 'default' : 'defaults'}` as const;
     const { [body]: limits = {} } = await send<Readonly<Record<string, Limits>>>(making, everybody);
     const word = Object.entries(QUOTAS[service]).find(([name]) => name === limit)?.[1] ?? limit;
     const forced = service === 'compute' ? { force: true } : {};
@@ -158,9 +158,10 @@ export const quotaMaker: Maker = {
   },
 };
 
-const QUOTA_SERVICES = ['compute', 'volume', 'network'] as const;
+const QUOTA_SERVICES = ['compute', 'volume', 'network', 'load-balancer'] as const;
 
 function quotaPlace(service: (typeof QUOTA_SERVICES)[number], project: string) {
+  if (service === 'load-balancer') return { path: `/lbaas/quotas/${project}`, body: 'quota' } as const;
   return service === 'network'
     ? ({ path: `/quotas/${project}`, body: 'quota' } as const)
     : ({ path: `/os-quota-sets/${project}`, body: 'quota_set' } as const);

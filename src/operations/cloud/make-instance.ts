@@ -37,7 +37,7 @@ export const instanceMaker: Maker = {
       const seen = await built(making, found.id, object);
       if (seen === undefined || !hasStarted(seen)) {
         if (seen !== undefined) await remove(making, found.id);
-        await instanceMaker.create(making, object);
+        making.ids.add(object.kind, object.key, await instanceMaker.create(making, object));
         return;
       }
     }

@@ -3,8 +3,8 @@
 // Notes beside the mark hold the name in the spec and the state of a grace period; docs/guide/cloud.md has the format.
 // What cannot be marked is recorded in the state directory (store/given-rights.ts).
 import { sha256Hex } from '../../lib/hash.ts';
-import { MARK_NOTES, ownName } from '../../model/cloud-objects.ts';
-import type { MarkNotes } from '../../model/cloud-objects.ts';
+import { MARK_NOTES, outerKey, ownName } from '../../model/cloud-objects.ts';
+import type { CloudObject, MarkNotes } from '../../model/cloud-objects.ts';
 
 /** Prefix of the notes in tags, and in the metadata of an instance. */
 export const NOTE = 'hastack_';
@@ -36,6 +36,11 @@ export function markOf(owner: string): Mark {
 export function notesFor(key: string): { readonly name: string } {
   const name = ownName(key);
   return { name: escaped(name).length > LONGEST_NAME ? `sha256:${sha256Hex(name)}` : name };
+}
+
+/** A floating IP has no name, and is marked with that of its load balancer. */
+export function notesOf({ kind, key }: Pick<CloudObject, 'kind' | 'key'>): { readonly name: string } {
+  return notesFor(kind === 'floating IP' ? outerKey(key) : key);
 }
 
 export function descriptionWith(mark: Mark, notes: MarkNotes): string {

@@ -9,6 +9,7 @@ import type { Making } from './maker.ts';
 import { notesInDescription } from './mark.ts';
 import { isRouterInterface, isServicePort, isSparePort, portsOf } from './ports.ts';
 import type { Port } from './ports.ts';
+import { balancerOfPort } from './raw-balancers.ts';
 import { listIn } from './raw.ts';
 import type { Named, Owned, RawImage, RawInstance } from './raw.ts';
 
@@ -153,11 +154,11 @@ async function portsInUse(reader: Reader, query: string, within?: string): Promi
   const obstacles: Obstacle[] = [];
   for (const port of ports) {
     // oxlint-disable-next-line no-await-in-loop
-    const { name, project, detachable } = await userOf(reader, port);
+    const { name, project, detachable, id = port.device_id } = await userOf(reader, port);
 
     obstacles.push({
       text: `${name} uses ${what}`,
-      goesWith: [port.device_id, project],
+      goesWith: [id, project],
       detachable: detachable && within === undefined,
     });
   }
@@ -165,6 +166,8 @@ async function portsInUse(reader: Reader, query: string, within?: string): Promi
 }
 
 interface PortUser {
+  /** The port's device unless given. */
+  readonly id?: string;
   readonly name: string;
   readonly project: string;
   /** An interface of a router that hastack created. */
@@ -187,6 +190,14 @@ async function userOf(reader: Reader, port: Port): Promise<PortUser> {
     if (ip !== undefined)
       return { name: `floating IP ${ip.floating_ip_address}`, project: ip.project_id, detachable: false };
   }
+  const balancer = await balancerOfPort(reader, port.name);
+  if (balancer !== undefined)
+    return {
+      id: balancer.id,
+      name: `load balancer ${balancer.name} (${balancer.id})`,
+      project: balancer.project_id,
+      detachable: false,
+    };
   return {
     name: owner.startsWith('compute:') ? `instance ${device}` : `port ${id}`,
     project: port.project_id,
@@ -195,6 +206,7 @@ async function userOf(reader: Reader, port: Port): Promise<PortUser> {
 }
 
 interface FloatingIp {
+  readonly id: string;
   readonly project_id: string;
   readonly floating_ip_address: string;
   readonly port_details?: { readonly device_id: string } | null;
@@ -204,6 +216,6 @@ async function floatingIps(reader: Reader, query: string): Promise<readonly Obst
   const all = await listIn(reader)<FloatingIp>('network', `/floatingips?${query}`, 'floatingips');
   return all.map((ip) => ({
     text: `floating IP ${ip.floating_ip_address} uses it`,
-    goesWith: [ip.project_id, ip.port_details?.device_id ?? ''],
+    goesWith: [ip.id, ip.project_id, ip.port_details?.device_id ?? ''],
   }));
 }

@@ -12,7 +12,7 @@ import type {
 } from '../../model/cloud-objects.ts';
 import { grouped } from '../../lib/grouped.ts';
 import { HastackError } from '../../model/error.ts';
-import { notesFor } from './mark.ts';
+import { notesOf } from './mark.ts';
 
 export function planObjects(wanted: readonly WantedObject[], found: readonly FoundObject[]): readonly ObjectChange[] {
   const there = grouped(found, idOf);
@@ -45,6 +45,8 @@ const HOLDERS: Partial<Record<ObjectKind, ObjectKind>> = {
   router: 'project',
   'security group': 'project',
   instance: 'project',
+  'load balancer': 'project',
+  listener: 'load balancer',
   quota: 'project',
   'key pair': 'user',
 };
@@ -53,7 +55,8 @@ function leftovers(found: readonly FoundObject[], known: ReadonlySet<string>): r
   const gone = found.filter((object) => object.made && !known.has(idOf(object)));
   const ids = new Set(gone.map(idOf));
   const goesAnyway = ({ kind, key }: Pick<FoundObject, 'kind' | 'key'>): boolean => {
-    if (kind === 'role' || kind === 'membership') return partiesOf({ kind, key }).some((party) => ids.has(idOf(party)));
+    if (['role', 'membership', 'floating IP'].includes(kind))
+      return partiesOf({ kind, key }).some((party) => ids.has(idOf(party)));
     const holder = HOLDERS[kind];
     if (holder === undefined) return false;
     const outer = { kind: holder, key: outerKey(key) };
@@ -74,7 +77,7 @@ export function isMarkChange({ field }: FieldChange): boolean {
 function markChanges({ kind, key }: WantedObject, { notes }: FoundObject): readonly FieldChange[] {
   if (notes === undefined) return [];
   return [
-    ...(kind === 'instance' ? [] : [{ field: 'mark', from: notes.name ?? null, to: notesFor(key).name }]),
+    ...(kind === 'instance' ? [] : [{ field: 'mark', from: notes.name ?? null, to: notesOf({ kind, key }).name }]),
     { field: 'retired', from: notes.retired ?? null, to: null },
     { field: 'deleting', from: notes.deleting ?? null, to: null },
   ].filter(({ from, to }) => from !== to);

@@ -5,9 +5,10 @@ import type { Making } from './maker.ts';
 
 export interface Port {
   readonly id: string;
+  readonly name?: string;
   readonly project_id: string;
   readonly description?: string;
-  readonly fixed_ips: readonly { readonly subnet_id: string }[];
+  readonly fixed_ips: readonly { readonly subnet_id: string; readonly ip_address: string }[];
   readonly device_id: string;
   readonly device_owner: string;
 }
@@ -23,9 +24,12 @@ export function isRouterInterface({ device_owner: owner }: Port): boolean {
   return /router_interface|ha_router_replicated/.test(owner);
 }
 
-/** DHCP, metadata and the like: Neutron removes these itself, with the network or the router interface. */
+/** DHCP, metadata and the like: Neutron removes these itself, with the network or the router interface. The OVN
+ * provider removes its health check port with the last member on the subnet. */
 export function isServicePort({ device_owner: owner }: Port): boolean {
-  return /^network:(?:dhcp|distributed|floatingip_agent_gateway|router_centralized_snat)$/.test(owner);
+  return /^(?:network:(?:dhcp|distributed|floatingip_agent_gateway|router_centralized_snat)|ovn-lb-hm:distributed)$/.test(
+    owner,
+  );
 }
 
 /** Created by hastack for a router, in a run that was interrupted before it attached the port. */

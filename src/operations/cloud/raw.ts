@@ -4,6 +4,7 @@ import { limiter } from '../../lib/limit.ts';
 import { readAccount } from '../../openstack/object-accounts.ts';
 import { listAll } from '../../openstack/pages.ts';
 import type { Service, Session } from '../../openstack/session.ts';
+import { ifAllowed } from './raw-balancers.ts';
 
 export interface Named {
   readonly id: string;
@@ -107,6 +108,7 @@ export interface RawInstance extends Named {
   readonly status: string;
   readonly tags?: readonly string[];
   readonly metadata?: Readonly<Record<string, string>>;
+  readonly addresses?: Readonly<Record<string, readonly { readonly addr: string }[]>>;
   readonly fault?: { readonly message: string };
   readonly 'OS-EXT-STS:task_state'?: string | null;
   readonly 'OS-EXT-STS:power_state'?: number;
@@ -138,6 +140,7 @@ export interface RawCloud extends RawLists {
   /** By project, user, group, flavor. */
   readonly computeQuotas: ReadonlyMap<string, Limits>;
   readonly volumeQuotas: ReadonlyMap<string, Limits>;
+  readonly balancerQuotas: ReadonlyMap<string, Limits | undefined>;
   /** MiB. */
   readonly objectQuotas: ReadonlyMap<string, number | undefined>;
   readonly keyPairs: ReadonlyMap<string, readonly { readonly name: string; readonly public_key: string }[]>;
@@ -184,10 +187,14 @@ export async function readRaw({ session, tag, lists, wanted, signal }: ReadInput
     };
   const apart = lists.flavors.filter((flavor) => !flavor['os-flavor-access:is_public']).map(({ id }) => id);
   const queries = [`tags=${encodeURIComponent(tag)}`, ...wanted.instances.map((id) => `project_id=${id}`)];
-  const [servers, computeQuotas, volumeQuotas, objectQuotas, keyPairs, members, access] = await Promise.all([
+  const [servers, computeQuotas, volumeQuotas, balancerQuotas, objectQuotas, keyPairs, members, access] = await Promise.all([
     each(queries, async (query) => list<RawInstance>('compute', `/servers/detail?all_tenants=1&${query}`, 'servers')),
     each(wanted.quotas, quota('compute')),
     each(wanted.quotas, quota('volume')),
+    each(wanted.quotas, async (id) => {
+      const ask = async () => session.request<{ readonly quota: Limits }>('load-balancer', { path: `/lbaas/quotas/${id}`, signal });
+      return (await ifAllowed({ session }, async () => limit(ask)))?.quota;
+    }),
     each(wanted.quotas, async (id) => (await limit(() => readAccount({ session, signal }, id)))?.quota),
     each(wanted.keyPairs, async (id) => {
       const found = await list<{ readonly keypair: { readonly name: string; readonly public_key: string } }>('compute', `/os-keypairs?user_id=${id}`, 'keypairs');
@@ -200,7 +207,7 @@ export async function readRaw({ session, tag, lists, wanted, signal }: ReadInput
     }),
   ]); // prettier-ignore
   const instances = [...new Map([...servers.values()].flat().map((server) => [server.id, server])).values()];
-  return { ...lists, instances, computeQuotas, volumeQuotas, objectQuotas, keyPairs, members, access };
+  return { ...lists, instances, computeQuotas, volumeQuotas, balancerQuotas, objectQuotas, keyPairs, members, access };
 }
 
 export type List = <T>(service: Service, path: string, key: string) => Promise<readonly T[]>;

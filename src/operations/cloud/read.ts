@@ -4,6 +4,7 @@ import type { CloudObject, FoundObject, WantedObject } from '../../model/cloud-o
 import type { Session } from '../../openstack/session.ts';
 import { withDirectory } from './directory.ts';
 import type { DirectoryOutcome } from './directory.ts';
+import { foundBalancers } from './found-balancers.ts';
 import { foundObjects, namesOf } from './found.ts';
 import { Ids } from './ids.ts';
 import type { Mark } from './mark.ts';
@@ -51,7 +52,7 @@ export async function readCloud(
   const lists = wanted === inSpec ? named : withSpecNames(listed, { ...naming, wanted });
   const details = detailsOf(lists, [...wanted, ...given], { adminProject: session.projectId, domain });
   const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: details });
-  const found = foundObjects({ raw, ...naming });
+  const found = [...foundObjects({ raw, ...naming }), ...(await foundBalancers({ ...read, raw, wanted }))];
   return { found, wanted, directory, ids: new Ids(found, new Map(raw.roles.map(({ id, name }) => [name, id]))) };
 }
 
@@ -64,7 +65,8 @@ export async function readWholeCloud({
 }: ReadCloud): Promise<readonly FoundObject[]> {
   const lists = await readLists(listIn({ session, signal }), ldapDomain);
   const raw = await readRaw({ session, signal, tag: mark.tag, lists, wanted: allDetails(lists) });
-  return foundObjects({ raw, mark, adminProject: session.projectId });
+  const balancers = await foundBalancers({ session, mark, signal, raw, wanted: [] });
+  return [...foundObjects({ raw, mark, adminProject: session.projectId }), ...balancers];
 }
 
 function allDetails({ projects, users, groups }: RawLists): Details {
@@ -87,7 +89,7 @@ function detailsOf(
     group !== undefined && names.group.has(group.id) && scope.project?.id === adminProject ? [group.id] : [],
   );
   return {
-    instances: owners('instance', names.project),
+    instances: [...new Set([...owners('instance', names.project), ...owners('listener', names.project)])],
     quotas: owners('quota', names.project),
     keyPairs: owners('key pair', names.user),
     members: [...new Set([...owners('membership', names.group), ...adminGroups])].filter(

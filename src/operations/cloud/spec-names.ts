@@ -59,12 +59,12 @@ function withoutCopiedMarks<T extends Owned>(items: readonly T[], mark: Mark): r
 }
 
 /** `scopeOf`: the key of the domain or project that an item is in. */
-function renamed<T extends Named>(
+export function renamed<T extends Named>(
   items: readonly T[],
-  { kind, wanted, mark }: Naming & { readonly kind: ObjectKind },
+  { kind, wanted, mark }: Omit<Naming, 'adminProject'> & { readonly kind: ObjectKind },
   scopeOf: (item: T) => string,
 ): readonly T[] {
-  const read = kind === 'project' || kind === 'image' ? notesInTags : notesInDescription;
+  const read = ['project', 'image', 'load balancer'].includes(kind) ? notesInTags : notesInDescription;
   const inSpec = new Map(
     wanted
       .filter((each) => each.kind === kind)

@@ -10,7 +10,7 @@ import { patchImage } from './make-image.ts';
 import { setPower } from './make-instance.ts';
 import { send } from './maker.ts';
 import type { Making } from './maker.ts';
-import { NOTE, descriptionWith, notesFor, tagsWith } from './mark.ts';
+import { NOTE, descriptionWith, notesFor, notesOf, tagsWith } from './mark.ts';
 import type { Marked } from './mark.ts';
 
 interface State {
@@ -28,7 +28,7 @@ export async function retire(making: Making, found: FoundObject): Promise<void> 
 /** Records the name in the spec and ends a grace period. What was disabled before that period stays disabled. */
 export async function reinstate(making: Making, object: WantedObject, found: FoundObject): Promise<void> {
   const enable = found.notes?.was === 'enabled' && object.fields['enabled'] !== false;
-  await writeMark(making, found, { notes: notesFor(object.key), ...(enable ? { enabled: true } : {}) });
+  await writeMark(making, found, { notes: notesOf(object), ...(enable ? { enabled: true } : {}) });
 }
 
 /** Keystone issues no token for a disabled project, and `empty` needs one. A failure disables the project again. */

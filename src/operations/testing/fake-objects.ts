@@ -51,7 +51,7 @@ function valuesOf(row: Row, name: string): readonly string[] {
   return (row[name] as readonly Given[]).map((each) => `subnet_id=${String(each['subnet_id'])}`);
 }
 
-function collection({
+export function collection({
   root,
   table: name,
   key,
@@ -359,8 +359,8 @@ const computeRoutes: readonly (readonly [string, Handler])[] = [
 const OBJECT_ROUTES = [...identityRoutes, ...networkRoutes, ...computeRoutes, ...quotaRoutes];
 
 /** A cloud as it is after its deployment: a domain, the administrator in it. */
-export async function objectCloud(options: Pick<FakeCloudOptions, 'pauseMs'> = {}): Promise<FakeCloud> {
-  const cloud = await fakeCloud({ ...options, routes: OBJECT_ROUTES });
+export async function objectCloud(options: FakeCloudOptions = {}): Promise<FakeCloud> {
+  const cloud = await fakeCloud({ ...options, routes: [...(options.routes ?? []), ...OBJECT_ROUTES] });
   const { state } = cloud;
   table(state, 'domains').set('default', { id: 'default', name: 'Default', project_id: '', description: 'The default domain' });
   for (const name of ['users', 'projects'])

@@ -33,7 +33,7 @@ function tokens(asked: Asked): Answer {
 }
 
 function catalogue(state: CloudState, into: Row) {
-  const paths: Record<(typeof ALL_SERVICES)[number], string> = {
+  const paths: Record<(typeof ALL_SERVICES)[number] | 'load-balancer', string> = {
     identity: '/identity/v3',
     compute: '/compute/v2.1',
     network: '/network',
@@ -41,11 +41,14 @@ function catalogue(state: CloudState, into: Row) {
     volumev3: '/volume/v3',
     orchestration: `/orchestration/v1/${into.id}`,
     'object-store': `/object/v1/AUTH_${into.id}`,
+    'load-balancer': '/load-balancer',
   };
-  return ALL_SERVICES.filter((type) => state.services.has(type)).map((type) => ({
-    type,
-    endpoints: [{ interface: 'public', region: 'RegionOne', url: `${state.url}${paths[type]}` }],
-  }));
+  return Object.entries(paths)
+    .filter(([type]) => state.services.has(type))
+    .map(([type, path]) => ({
+      type,
+      endpoints: [{ interface: 'public', region: 'RegionOne', url: `${state.url}${path}` }],
+    }));
 }
 
 function server(asked: Asked, id: string): Row {

@@ -12,6 +12,7 @@ import { findingsOf } from '../schema/issues.ts';
 import { cloudFileSchema } from '../schema/cloud.ts';
 import type { CloudSpec } from '../schema/cloud.ts';
 import { readYamlText, yamlFinding } from '../yaml-text.ts';
+import { balancerMistakes } from './balancer-mistakes.ts';
 import { endedCourses, rostersWithoutGrace, studentMistakes } from './course-mistakes.ts';
 import { directoryMistakes } from './directory-mistakes.ts';
 import { mistakesIn } from './mistakes.ts';
@@ -65,6 +66,7 @@ export function checkCloud(
   const hits = files.flatMap((file) =>
     [
       ...mistakesIn({ spec: file.spec, all, physical }),
+      ...balancerMistakes(file.spec, all, cluster?.services),
       ...unreadCloudKeys(file.spec, networks),
       ...misspelt(file.spec),
       ...endedCourses(file, today),

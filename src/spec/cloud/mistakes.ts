@@ -106,7 +106,7 @@ function networkMistakes(path: SpecPath, network: Network): readonly Hit[] {
   ];
 }
 
-function cidrsOf(network: Network | undefined): readonly (string | undefined)[] {
+export function cidrsOf(network: Network | undefined): readonly (string | undefined)[] {
   return [network?.cidr, ...(network?.subnets ?? []).map(({ cidr }) => cidr)].filter(
     (cidr, index) => cidr !== undefined || index === 0,
   );
@@ -147,12 +147,12 @@ function subnetMistakes(path: SpecPath, { cidr, gateway, pool, dns }: Subnet): r
 
 function projectMistakes(
   path: SpecPath,
-  { networks, routers, instances, quota }: Pick<Project, 'networks' | 'routers' | 'instances' | 'quota'>,
+  { networks, routers, instances, loadBalancers, quota }: Omit<Project, 'domain'>,
   input: MistakesInput,
 ): readonly Hit[] {
   const limits = { ...input.spec.quota, ...quota };
-  const wanted = { networks, routers, instances };
-  const beyond = (['networks', 'routers', 'instances'] as const).flatMap((what): readonly Hit[] => {
+  const wanted = { networks, routers, instances, loadBalancers };
+  const beyond = (['networks', 'routers', 'instances', 'loadBalancers'] as const).flatMap((what): readonly Hit[] => {
     const [count, most] = [Object.keys(wanted[what] ?? {}).length, limits[what] ?? -1];
     if (most < 0 || count <= most) return [];
     return [
@@ -247,7 +247,7 @@ function routerMistakes({ path, router, networks }: RouterPlace, { all }: Mistak
   ]; // prettier-ignore
 }
 
-function byHand(path: SpecPath, name: string, known: readonly string[]): Hit {
+export function byHand(path: SpecPath, name: string, known: readonly string[]): Hit {
   return {
     path,
     severity: 'warning',

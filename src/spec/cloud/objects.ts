@@ -8,6 +8,7 @@ import { withoutUndefined } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';
 import type { CloudSpec } from '../schema/cloud.ts';
 import { rulesFor } from './allowed.ts';
+import { balancerObjects } from './balancers.ts';
 import { hasUnreadRoster, studentsOf } from './courses.ts';
 import type { ProjectSpec } from './courses.ts';
 import { imageObject } from './images.ts';
@@ -104,6 +105,7 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
     ...(spec.domains ?? []).map((name, index) => wish('domain')(keyOf(name), ['domains', index])),
     ...projects.flatMap((project) => projectObjects(spec, project, around)),
     ...projects.flatMap((project) => instanceObjects(project, around)),
+    ...projects.flatMap(({ key, path, content }) => balancerObjects(key, path, content.loadBalancers)),
     ...peopleOf(spec, domains),
     ...students
       .filter(({ group }) => group === undefined)

@@ -9,6 +9,7 @@ const UNWRITTEN: readonly (readonly [ObjectKind, (fields: Fields) => boolean, st
   ['subnet', ({ morePools }) => morePools === true, 'its pools but the first'],
   ['subnet', ({ hostRoutes }) => hostRoutes === true, 'its routes for instances'],
   ['security group', ({ otherRules }) => otherRules === true, 'what may go out, and come in from other groups'],
+  ['load balancer', () => true, 'all of it; load balancers are not exported'],
 ];
 
 export function unwritten(object: FoundObject): readonly string[] {

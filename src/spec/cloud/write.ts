@@ -234,7 +234,8 @@ function routerOf({ fields }: FoundObject): Node {
 function quotaOf(quota: FoundObject | undefined): Readonly<Record<string, Value | string>> {
   return Object.fromEntries(
     Object.entries(quota?.fields ?? {}).flatMap(([name, limit]) => {
-      if (limit === null) return [];
+      // Octavia's default, which would make the file need Octavia.
+      if (limit === null || (name === 'loadBalancers' && limit === -1)) return [];
       if (name === 'objectStorage') return [[name, limit === -1 ? limit : (size(limit) ?? '0M')]];
       return [[name, name === 'ram' && limit !== -1 ? (size(limit) ?? 0) : limit]];
     }),

@@ -2,6 +2,7 @@
 // here is left as it is in the cloud.
 import { z } from 'zod';
 import { KNOWN_IMAGES } from '../cloud/known-images.ts';
+import { loadBalancers } from './cloud-balancers.ts';
 import { named, objectName, personName } from './cloud-names.ts';
 import { projectNetwork, provider, router, securityGroups } from './cloud-networks.ts';
 import { students } from './students.ts';
@@ -42,6 +43,12 @@ const quota = z
     floatingIps: limit,
     secgroups: limit,
     secgroupRules: limit,
+    loadBalancers: z
+      .int()
+      .min(-1)
+      .max(2_000_000_000)
+      .optional()
+      .meta({ title: 'a whole number, or -1 for no limit', examples: [10] }),
   })
   .meta({ title: 'a quota', examples: ['{ instances: 10, cores: 20, ram: 50G }'] });
 
@@ -132,6 +139,7 @@ const projectFields = {
   routers: named(router, 'routers by name', '{ gate: { external: public, networks: [lan] } }'),
   securityGroups,
   instances: named(instance, 'instances by name', '{ web: { image: debian-13, flavor: m1.small, networks: [lan] } }'),
+  loadBalancers,
 };
 
 const project = z
