@@ -2,15 +2,13 @@
 // so everything else in the cloud stays. Needs deployed twins with Glance in Ceph and no DNS name on the public VIP:
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/cloud-lifecycle.test.ts
 import { writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { inLab } from '../../src/lab/namespace.ts';
 import { send } from '../../src/operations/cloud/maker.ts';
 import { type Item, list } from './support/cloud-contents.ts';
-import { MINUTES, run } from './support/lab-tools.ts';
-import { TWINS, type TwinCloud, twinCloud } from './support/twin-cloud.ts';
+import { MINUTES } from './support/lab-tools.ts';
+import { TWINS, type TwinCloud, twinCloud, withCloudFile } from './support/twin-cloud.ts';
 
-const HASTACK = resolve(import.meta.dirname, '../../hastack');
 const UNCHANGED = 'nothing to change';
 
 const SHARED = `flavors: { life-tiny: { vcpus: 1, ram: 128M, disk: 1 } }
@@ -113,26 +111,8 @@ describe.skipIf(TWINS === undefined)('objects of a cloud in use', { timeout: 15 
   });
 });
 
-/** Rejects with everything that the command printed. */
 async function hastack(command: 'plan' | 'apply', text: string): Promise<string> {
-  const { lab, directory } = twins;
-  await writeFile(join(directory, 'life.yaml'), `name: life\n${text}`);
-  const [program, ...words] = inLab(lab.names, [
-    HASTACK,
-    command,
-    '--cloud',
-    join(directory, 'life.yaml'),
-    '--os-cloud',
-    lab.cluster.name,
-    ...(command === 'apply' ? ['--yes'] : []),
-  ]);
-  const env = { ...process.env, OS_CLIENT_CONFIG_FILE: join(lab.stateDir, 'credentials', 'clouds.yaml') };
-  try {
-    return (await run(program, words, { env })).stdout;
-  } catch (cause) {
-    const { stdout, stderr } = cause as { readonly stdout: string; readonly stderr: string };
-    throw new Error(`${stdout}${stderr}`, { cause });
-  }
+  return withCloudFile(twins, command, `name: life\n${text}`);
 }
 
 async function api(request: Parameters<typeof send>[1], body?: unknown): Promise<Readonly<Record<string, Item>>> {

@@ -2,6 +2,7 @@
 // back in the spec. Keystone takes both in one request. For an instance, the order makes an interrupted run repeat the step.
 import { MARK_NOTES } from '../../model/cloud-objects.ts';
 import type { FoundObject, MarkNotes, WantedObject } from '../../model/cloud-objects.ts';
+import { untilActive } from '../../openstack/load-balancers.ts';
 import { OWNED_KINDS } from '../../openstack/owned-kinds.ts';
 import type { OwnedKind } from '../../openstack/owned-kinds.ts';
 import { assertOwned, removeSetting } from '../../openstack/owned.ts';
@@ -62,6 +63,7 @@ async function writeMark(making: Making, found: FoundObject, { notes, enabled }:
     body,
     signal,
   });
+  if (kind === 'load balancer') await untilActive(making, id);
 }
 
 async function markInstance(

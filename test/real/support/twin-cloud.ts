@@ -56,6 +56,27 @@ export async function twinCloud() {
   };
 }
 
+/** On a stand-alone file, whose objects have their own owner. Rejects with everything that the command printed. */
+export async function withCloudFile({ lab, directory }: TwinCloud, command: 'plan' | 'apply', text: string): Promise<string> {
+  await writeFile(join(directory, 'cloud.yaml'), text);
+  const [program, ...words] = inLab(lab.names, [
+    HASTACK,
+    command,
+    '--cloud',
+    join(directory, 'cloud.yaml'),
+    '--os-cloud',
+    lab.cluster.name,
+    ...(command === 'apply' ? ['--yes'] : []),
+  ]);
+  const env = { ...process.env, OS_CLIENT_CONFIG_FILE: join(lab.stateDir, 'credentials', 'clouds.yaml') };
+  try {
+    return (await run(program, words, { env })).stdout;
+  } catch (cause) {
+    const { stdout, stderr } = cause as { readonly stdout: string; readonly stderr: string };
+    throw new Error(`${stdout}${stderr}`, { cause });
+  }
+}
+
 function plannedText({ action, kind, key, fields }: Planned): string {
   return `${action} ${kind} ${key}${
     fields === undefined
