@@ -12,7 +12,7 @@ function checked(example: string, services: object) {
   const line = text.split('\n').findIndex((each) => /^[^#]*\boctavia: true/.test(each)) + 1;
   return {
     deployed: 'octavia' in (cluster?.services ?? {}),
-    atItsLine: findings.filter(({ location }) => location?.line === line).map(({ rule }) => rule),
+    atItsLine: findings.filter(({ at }) => at.line === line).map(({ rule }) => rule),
     critical: findings.filter(({ severity }) => severity === 'critical'),
   };
 }
