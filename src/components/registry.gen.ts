@@ -27,6 +27,7 @@ import haclusterExporter from './hacluster-exporter.ts';
 import haproxy from './haproxy/component.ts';
 import heat from './heat/component.ts';
 import horizon from './horizon/component.ts';
+import horizonOctavia from './horizon-octavia.ts';
 import hostWatchdog from './host-watchdog.ts';
 import instanceHa from './instance-ha/component.ts';
 import instanceHaGate from './instance-ha-gate.ts';
@@ -49,6 +50,7 @@ import novaAggregates from './nova-aggregates/component.ts';
 import novaCompute from './nova-compute/component.ts';
 import novaHostMapping from './nova-host-mapping.ts';
 import novaSpice from './nova-spice.ts';
+import octavia from './octavia/component.ts';
 import ovnCentral from './ovn-central/component.ts';
 import ovnHost from './ovn-host/component.ts';
 import ovnMirrored from './ovn-mirrored.ts';
@@ -99,6 +101,7 @@ export const COMPONENTS = [
   haproxy,
   heat,
   horizon,
+  horizonOctavia,
   hostWatchdog,
   instanceHa,
   instanceHaGate,
@@ -121,6 +124,7 @@ export const COMPONENTS = [
   novaCompute,
   novaHostMapping,
   novaSpice,
+  octavia,
   ovnCentral,
   ovnHost,
   ovnMirrored,
@@ -172,6 +176,7 @@ export type ComponentId =
   | 'haproxy'
   | 'heat'
   | 'horizon'
+  | 'horizon-octavia'
   | 'host-watchdog'
   | 'instance-ha'
   | 'instance-ha-gate'
@@ -194,6 +199,7 @@ export type ComponentId =
   | 'nova-compute'
   | 'nova-host-mapping'
   | 'nova-spice'
+  | 'octavia'
   | 'ovn-central'
   | 'ovn-host'
   | 'ovn-mirrored'
