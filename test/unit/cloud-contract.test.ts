@@ -19,7 +19,9 @@ async function checkFake(options: FakeCloudOptions): Promise<readonly string[]> 
 }
 
 it('holds for every kind that a project is emptied of', async () => {
-  expect((await checkFake({})).toSorted()).toEqual(PROJECT_KINDS.map(({ name }) => name).toSorted());
+  // This fake has no Octavia; test/real/cloud-balancers.test.ts removes a project with load balancers.
+  const kinds = PROJECT_KINDS.filter(({ service }) => service !== 'load-balancer');
+  expect((await checkFake({})).toSorted()).toEqual(kinds.map(({ name }) => name).toSorted());
 }, 120_000);
 
 it("fails for a Heat that shows an administrator only the token's project", async () => {
