@@ -141,7 +141,7 @@ function report(all) {
       .map(([kind, count]) => `${count} ${kind}`)
       .join(', ');
   for (const set of new Set(all.map(({ test }) => setOf(test))))
-    console.log(`${set.padEnd(9)} ${summary(all.filter(({ test }) => setOf(test) === set))}`);
+    console.log(`${set.padEnd(14)} ${summary(all.filter(({ test }) => setOf(test) === set))}`);
   console.log(`${all.length} tests: ${summary(all)}`);
   return exitCode(all, values.set === 'smoke' ? LEAST_SHARE : 0);
 }

@@ -6,7 +6,8 @@ import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 
-const PACKAGES = ['tempest', 'python3-openstacksdk', 'ca-certificates', 'iputils-ping', 'openssh-client'];
+const PLUGINS = ['telemetry-tempest-plugin', 'octavia-tempest-plugin'];
+const PACKAGES = ['tempest', ...PLUGINS, 'python3-openstacksdk', 'ca-certificates', 'iputils-ping', 'openssh-client'];
 const SUITE = 'trixie';
 
 // Parameters: root, work directory, then the command. The hosts file of the work directory knows the names of VIPs.
@@ -22,7 +23,7 @@ exec chroot "$root" env -i HOME=/srv/work PATH=/usr/sbin:/usr/bin:/sbin:/bin LAN
 `;
 
 function rootDirectory() {
-  return join(process.env.HASTACK_CACHE ?? '/var/cache/hastack', 'tempest', SUITE);
+  return join(process.env.HASTACK_CACHE ?? '/var/cache/hastack', 'tempest', [SUITE, ...PLUGINS].join('+'));
 }
 
 /** Makes it when it is not there; some minutes and 700 MB. */

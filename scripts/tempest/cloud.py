@@ -9,6 +9,7 @@ Everything made here has a name that begins with PREFIX.
 
 import json
 import sys
+from urllib.parse import urljoin
 
 import openstack
 
@@ -16,6 +17,20 @@ PREFIX = "hastack-tempest-"
 
 
 def prepare(cloud, wanted):
+    services = sorted({service.type for service in cloud.identity.services() if service.is_enabled is not False})
+    return {
+        "services": services,
+        **(prepare_instances(cloud, wanted) if "compute" in services else {}),
+        "objectApis": object_apis(cloud) if "object-store" in services else [],
+    }
+
+
+def object_apis(cloud: openstack.connection.Connection) -> list[str]:
+    """The middleware that the store announces."""
+    return sorted(cloud.object_store.get(urljoin(cloud.object_store.get_endpoint(), "../info")).json())
+
+
+def prepare_instances(cloud, wanted):
     extensions = [extension.alias for extension in cloud.network.extensions()]
     computes = [service for service in cloud.compute.services(binary="nova-compute") if service.state == "up"]
     image = find_or_upload_image(cloud, wanted, "image")
@@ -31,7 +46,6 @@ def prepare(cloud, wanted):
         "network": {"id": network.id, "name": network.name},
         "extensions": extensions,
         "computes": len(computes),
-        "services": sorted({service.type for service in cloud.identity.services() if service.is_enabled is not False}),
     }
 
 
@@ -99,6 +113,8 @@ def find_or_make_network(cloud, wanted):
 
 def remove(cloud):
     """Every kind is tried, whatever becomes of the others; what is left is said and counts as a failure."""
+    if not cloud.has_service("compute"):
+        return
     left = []
     kinds = (
         ("network", cloud.network.networks, cloud.network.delete_network),

@@ -22,6 +22,9 @@ const TYPES = {
   neutron: ['network'],
   nova: ['compute'],
   swift: ['object-store'],
+  aodh: ['alarming'],
+  gnocchi: ['metric'],
+  load_balancer: ['load-balancer'],
 };
 
 /** `dashboard`: whether the spec has one; it is at the public VIP. */
@@ -38,6 +41,13 @@ export function tempestConf({ cloud, found, guestUser, dashboard }) {
       horizon: dashboard,
     },
     dashboard: { dashboard_url: `https://${new URL(cloud.auth.auth_url).hostname}/` },
+    'object-storage-feature-enabled': { discoverable_apis: found.objectApis.join(','), container_sync: false },
+    ...(found.services.includes('compute') ? instances(found, guestUser) : {}),
+  };
+}
+
+function instances(found, guestUser) {
+  return {
     ...computing(found),
     ...storage(found),
     network: { public_network_id: found.network.id, floating_network_name: found.network.name },

@@ -3,17 +3,21 @@
 /** Share of the smoke set that must have been run. The other sets skip many tests of features that a cloud lacks. */
 export const LEAST_SHARE = 0.95;
 
+/** The sets of optional services, with the service's type in the catalog. */
+const OPTIONAL = { object_storage: 'object-store', aodh: 'alarming', gnocchi: 'metric', octavia: 'load-balancer' };
+
 /** In the order in which `--set all` runs them. */
-export const SETS = ['compute', 'volume', 'image', 'network', 'identity', 'scenario'];
+export const SETS = ['compute', 'volume', 'image', 'network', 'identity', 'scenario', ...Object.keys(OPTIONAL)];
 
 export function setOf(test) {
-  return /^tempest\.(?:serial_tests\.)?(?:api\.)?(\w+)/.exec(test)?.[1];
+  if (test.startsWith('octavia_tempest_plugin.')) return 'octavia';
+  return /^(?:telemetry_tempest_plugin|tempest)\.(?:serial_tests\.)?(?:api\.)?(\w+)/.exec(test)?.[1];
 }
 
 /** Test ids of these sets, in their order and without attributes, from the output of `runner.py list`. */
 export function listed(output, sets) {
   const all = output.split('\n').flatMap((line) => {
-    const [, test, attributes = ''] = /^(tempest\.[\w.]+\.test\w*)(?:\[(.*)\])?$/.exec(line.trim()) ?? [];
+    const [, test, attributes = ''] = /^(\w*tempest[\w.]+\.test\w*)(?:\[(.*)\])?$/.exec(line.trim()) ?? [];
     return test === undefined ? [] : [{ test, smoke: attributes.split(',').includes('smoke') }];
   });
   const chosen = sets.flatMap((set) =>
@@ -22,9 +26,9 @@ export function listed(output, sets) {
   return [...new Set(chosen.map(({ test }) => test))];
 }
 
-/** Without the tests of an object store where the cloud has none; `services`: types of the catalog. */
+/** Without the tests of optional services that the cloud lacks; `services`: types of the catalog. */
 export function ofCloud(tests, services) {
-  return services.includes('object-store') ? tests : tests.filter((test) => setOf(test) !== 'object_storage');
+  return tests.filter((test) => !(setOf(test) in OPTIONAL) || services.includes(OPTIONAL[setOf(test)]));
 }
 
 /** Paragraphs of a reason in comments, followed by regular expressions. */

@@ -14,7 +14,14 @@ import sys
 import unittest
 from collections.abc import Iterator
 
-PACKAGES = ("tempest.api", "tempest.scenario", "tempest.serial_tests")
+PACKAGES = (
+    "tempest.api",
+    "tempest.scenario",
+    "tempest.serial_tests",
+    "telemetry_tempest_plugin.aodh",
+    "telemetry_tempest_plugin.gnocchi",
+    "octavia_tempest_plugin.tests.api",
+)
 FORK = multiprocessing.get_context("fork")
 STOP = FORK.RawValue("b", False)
 

@@ -26,7 +26,7 @@ import { apiOf, soon } from './support/twin-cloud.ts';
 
 /** Seconds. Each change of the instance is seen a few seconds late, which must be well below 1 % of its life. */
 const LIFETIME = 1800;
-/** It runs neither Nova nor the tenant's router. */
+/** It runs no API of Nova or Neutron. */
 const LOST = 'tm3';
 
 let lab: Lab;

@@ -11,9 +11,9 @@ vips:
   public: { network: management, address: 10.79.1.10 }
   internal: { network: data, address: 10.79.10.10 }
 hosts:
-  tm1: { roles: [control, network], domains: { rack: r1 }, addresses: { management: 10.79.1.11, data: 10.79.10.11 } }
-  tm2: { roles: [control], domains: { rack: r2 }, addresses: { management: 10.79.1.12, data: 10.79.10.12 } }
-  tm3: { roles: [control], domains: { rack: r3 }, addresses: { management: 10.79.1.13, data: 10.79.10.13 } }
+  tm1: { roles: [control], domains: { rack: r1 }, addresses: { management: 10.79.1.11, data: 10.79.10.11 } }
+  tm2: { roles: [control, network], domains: { rack: r2 }, addresses: { management: 10.79.1.12, data: 10.79.10.12 } }
+  tm3: { roles: [control, network], domains: { rack: r3 }, addresses: { management: 10.79.1.13, data: 10.79.10.13 } }
   cmp1: { roles: [compute], domains: { rack: r1 }, addresses: { management: 10.79.1.21, data: 10.79.10.21 } }
   cmp2: { roles: [compute], domains: { rack: r2 }, addresses: { management: 10.79.1.22, data: 10.79.10.22 } }
 services:
