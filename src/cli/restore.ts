@@ -27,7 +27,7 @@ export const restoreCommand = command<RestoreFlags, [string]>({
     'prepared while the cluster runs. The services that use the databases are then stopped, the data is restored and',
     'compared with the backup, and the services are started and checked. If the command is interrupted, run it again',
     'to resume.',
-    'Parts: galera, keystone (its keys), rabbitmq and ovn-central, as deployed. --only selects some of them.',
+    'Parts: galera, keystone (its keys), rabbitmq, ovn-central, swift-rings and valkey, as deployed. --only selects some of them.',
     '`--only state` restores into an empty state directory and contacts no host.',
   ].join('\n'),
   examples: [

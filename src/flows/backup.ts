@@ -2,7 +2,7 @@
 // With `from` nothing is taken: a backup that is there is verified. Users notice nothing: databases are read on a
 // member that is not the writer. It holds the lock of the cluster, so that no apply restarts that member.
 import { checkReachable } from '../engine/connect.ts';
-import { takeBackup } from '../operations/backup/take.ts';
+import { takeBackup, withoutUnreadable } from '../operations/backup/take.ts';
 import { verifyBackup } from '../operations/backup/verify.ts';
 import type { VerifiedPart } from '../operations/backup/verify.ts';
 import type { BackupTools, NamedBackup } from '../operations/backup/tools.ts';
@@ -47,10 +47,11 @@ export async function backupFlow(input: RunInput, options: BackupOptions): Promi
     try {
       return await withClusterLock(run, connections, async (engine) => {
         const tools = backupTools(run, connections, engine);
-        const { path, parts } = await takeOrOpen(run, tools, { backups, options });
+        const readable = options.from === undefined ? await withoutUnreadable(tools, backups) : backups;
+        const { path, parts } = await takeOrOpen(run, tools, { backups: readable, options });
         const { identity, verify } = options;
         const verified = verify ? await verifyBackup(tools, { path, parts, backups, identity }) : [];
-        const ok = verified.every((part) => part.ok);
+        const ok = readable.length === backups.length && verified.every((part) => part.ok);
         // A backup that does not restore must not push out one that may.
         const removed =
           ok && options.from === undefined ? pruneBackups(options.to, input.cluster.name, options.keep) : [];

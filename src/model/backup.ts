@@ -64,6 +64,8 @@ export interface Backup {
   readonly destroys: string;
   /** The services that use databases are stopped while it is restored, and every host of the stream must be there. */
   readonly needsQuiet: boolean;
+  /** While it cannot be read, the other parts are still saved; the command then fails. */
+  readonly optional?: true;
   readonly stream?: BackupStream;
   readonly secrets?: BackupSecrets;
 }

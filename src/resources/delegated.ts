@@ -6,6 +6,7 @@
 // A `plan` that fails, as before its program is installed, counts as a change. `apply` must check again what it relies on.
 import type { Objection } from '../model/member-group.ts';
 import type { Reading, Resource, ResourceKind } from '../model/resource.ts';
+import { sh } from '../remote/shell.ts';
 import { known, lineAfter, recordsByIndex, unknown, whole } from './reading.ts';
 import { END_MARK } from './script.ts';
 
@@ -64,5 +65,24 @@ function parseState({ untilReadable }: DelegatedDesired, lines: readonly string[
     details: lines.flatMap((line) => lineAfter([line], 'detail ') ?? []),
     refusal: reason === undefined ? undefined : { reason, hint: lineAfter(lines, 'hint ') ?? '' },
     pending: lineAfter(lines, 'pending '),
+  });
+}
+
+export interface Guard {
+  /** Read-only. Prints the reason for a refusal on one line, or nothing. */
+  readonly reason: string;
+  readonly hint: string;
+  /** For the plan, while `reason` cannot run: `checks that ...`. */
+  readonly checks: string;
+}
+
+/** Changes nothing, but can stop a run: before its first change or, if it could not be read then, in its turn. */
+export function guard(id: string, { reason, hint, checks }: Guard): Resource<DelegatedDesired> {
+  const read = `reason=$(set -e\n${reason}\n) || exit 1\n${sh`hint=${hint}`}\n[ -z "$reason" ] ||`;
+  return delegated(id, {
+    plan: `${read} printf 'refuse %s\\nhint %s\\n' "$reason" "$hint"`,
+    apply: `${read} { echo "$reason: $hint"; exit 1; }`,
+    untilReadable: checks,
+    timeout: 30,
   });
 }

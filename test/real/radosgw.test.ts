@@ -24,7 +24,7 @@ describe.skipIf(TWINS === undefined)('the RADOS Gateway', { timeout: 30 * MINUTE
 
   it('is not replaced by Swift while it runs', async () => {
     steps.edit([['services', 'radosgw'], false], [['services', 'swift'], { devices: ['/srv/objects'] }]);
-    expect(await steps.refusal('apply', '--yes')).toMatch(/ceph-radosgw@radosgw serves this cloud's objects/);
+    expect(await steps.refusal('apply', '--yes')).toMatch(/the catalogue names another object store, .*\/swift\/v1/);
   });
 
   it('serves from a replaced host', async () => {

@@ -85,7 +85,10 @@ describe.skipIf(TWINS === undefined)('Swift', { timeout: 30 * MINUTES }, () => {
     const objects = async () => Number(await on(last, `find /srv/node/${diskName(NEW_DISK)} -name '*.data' | wc -l`));
     const summary = await underLoad(store.lab, store.client, async () => {
       edit(withDisk(last, NEW_DISK));
-      expect(await hastack('plan', '--lab', EDITED)).toMatch(/moves \d+ of \d+ partition replicas/);
+      // After the disk of the step before has returned, a round waits for a replication pass.
+      await until('the plan shows what moves', 300, async () =>
+        /moves \d+ of \d+ partition replicas/.test(await hastack('plan', '--lab', EDITED)),
+      );
       await rebalance();
       expect(await objects()).toBeGreaterThan(0);
       expect(await refusal('apply', '--yes', SPEC)).toMatch(/is not drained/);

@@ -34,8 +34,9 @@ import { purgeTimer } from '../oslo/purge.ts';
 import { lockDirectory } from '../oslo/sections.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
-import { DATA, LOCATION_POLICY, NAME, PORT, glanceConf, storeOf } from './config.ts';
+import { CONF, DATA, LOCATION_POLICY, NAME, PORT, backendName, glanceConf, storeOf } from './config.ts';
 import { swiftCredentials } from './object-store.ts';
+import { noStrandedImages } from './store-change.ts';
 
 const UNIT = 'glance-api';
 const HEALTH_PATH = '/healthcheck';
@@ -90,6 +91,7 @@ export default component({
   endpoints: [endpoint],
   ports: [{ port: PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
   steps: [
+    { on: 'one', resources: (ctx) => [noStrandedImages(backendName(ctx.cluster))] },
     { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
     { on: 'one', resources: () => [databaseSchema()] },
     { on: 'one', resources: (ctx) => (isMirrored(ctx.cluster, NAME) ? runsWithMirror(ctx, UNIT) : []) },
@@ -147,7 +149,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     ...(storeOf(ctx.cluster) === 'ceph' ? [locationPolicy()] : []),
     ...(storeOf(ctx.cluster) === 'swift' ? [swiftCredentials(ctx, NOTIFIES)] : []),
     configFile(ctx, {
-      path: '/etc/glance/glance-api.conf',
+      path: CONF,
       format: 'ini',
       tree: glanceConf(ctx),
       mode: '0640',

@@ -15,6 +15,7 @@ import { swiftSection } from './object-store.ts';
 
 export const NAME = 'glance';
 export const PORT = 9292;
+export const CONF = '/etc/glance/glance-api.conf';
 export const DATA = '/var/lib/glance';
 
 /** Where images are: as the spec says, else in Ceph when there is one, else in files on the host. */
@@ -27,7 +28,7 @@ export function storeOf(cluster: Cluster): string {
 export function glanceConf(ctx: HostContext): ConfigTree {
   const ceph = storeOf(ctx.cluster) === 'ceph';
   const address = ctx.address('internal');
-  const [backend, section] = backendOf(ctx);
+  const backend = backendName(ctx.cluster);
   return {
     DEFAULT: {
       log_dir: '/var/log/glance',
@@ -44,7 +45,7 @@ export function glanceConf(ctx: HostContext): ConfigTree {
     },
     ...(ceph ? CONVERT_TO_RAW : {}),
     glance_store: { default_backend: backend },
-    [backend]: section,
+    [backend]: backendSection(ctx),
     os_glance_staging_store: { filesystem_store_datadir: `${DATA}/staging` },
     os_glance_tasks_store: { filesystem_store_datadir: `${DATA}/tasks` },
     database: databaseSection(ctx, NAME),
@@ -73,11 +74,17 @@ export const LOCATION_POLICY: Readonly<Record<string, string>> = {
   add_image_location: SERVICES_ONLY,
 };
 
-function backendOf(ctx: HostContext): readonly [name: string, section: OptionTable] {
+/** Also how the locations of its images begin. */
+export function backendName(cluster: Cluster): string {
+  const store = storeOf(cluster);
+  if (store === 'ceph') return 'rbd';
+  return store === 'swift' ? 'swift' : 'file';
+}
+
+function backendSection(ctx: HostContext): OptionTable {
   const store = storeOf(ctx.cluster);
-  if (store === 'ceph') return ['rbd', rbdSection(ctx.cluster)];
-  if (store === 'swift') return ['swift', swiftSection(ctx)];
-  return ['file', { filesystem_store_datadir: imagesOf(ctx.cluster) }];
+  if (store === 'ceph') return rbdSection(ctx.cluster);
+  return store === 'swift' ? swiftSection(ctx) : { filesystem_store_datadir: imagesOf(ctx.cluster) };
 }
 
 function imagesOf(cluster: Cluster): string {

@@ -20,6 +20,7 @@ import { servedThroughVip } from '../oslo/api-group.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { DOMAIN, SERVICE_PROJECT, regionOf } from '../oslo/identity.ts';
 import { administratorPassword, letAdministratorIn, letsAdministratorIn } from './administrator.ts';
+import { noOtherObjectStore } from './other-object-store.ts';
 
 /** Account of probes and health checks: may read its own project and nothing else. */
 export const PROBE_SECRET = 'keystone/probe';
@@ -64,6 +65,7 @@ export function catalogue(ctx: ClusterContext): readonly Resource[] {
   const services = ctx.contributions('endpoint').filter((each) => each.serviceType !== undefined);
   return [
     servedThroughVip(ctx, 'keystone', 'identity'),
+    ...noOtherObjectStore(ctx),
     ...services.flatMap((service) => {
       const serviceType = service.serviceType ?? '';
       const serviceName = service.serviceName ?? service.name;

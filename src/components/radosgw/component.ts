@@ -14,12 +14,11 @@ import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { SERVICE_ROLE } from '../oslo/identity.ts';
 import { BUSY } from '../shared/balancer.ts';
-import { STORE_UNITS, refuseWhileRunning } from '../shared/object-store.ts';
 import { loginFile, tokenScript } from '../token-check.ts';
 import { ENTITY, KEYRING, NAME, PASSWORD_FILE, PORT, radosgwConf } from './config.ts';
 import { KEY_SECRET } from './pools.ts';
 
-const UNIT = STORE_UNITS.radosgw;
+const UNIT = 'ceph-radosgw@radosgw';
 const CONF = '/etc/ceph/radosgw.conf';
 const LOGIN_FILE = '/etc/hastack/radosgw-login.json';
 const HEALTH_PATH = '/swift/healthcheck';
@@ -90,7 +89,6 @@ function hostResources(ctx: HostContext): readonly Resource[] {
   const notifies = [`unit:${UNIT}`];
   const secret = { mode: '0640', group: 'ceph', secret: true, notifies };
   return [
-    refuseWhileRunning(STORE_UNITS.swift),
     file({ path: KEYRING, content: keyringText({ entity: ENTITY, key: ctx.secret(KEY_SECRET) }), ...secret }),
     file({ path: PASSWORD_FILE, content: ctx.secret(SECRET), ...secret }),
     loginFile(LOGIN_FILE, RADOSGW_USER, ctx.secret(SECRET)),

@@ -13,7 +13,6 @@ import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { SERVICE_ROLE } from '../oslo/identity.ts';
 import { BUSY } from '../shared/balancer.ts';
-import { STORE_UNITS, refuseWhileRunning } from '../shared/object-store.ts';
 import { STORAGE_RULE } from './failure.ts';
 import { NAME, PROXY_PORT, PROXY_UNIT, dropIn, notifying } from './layout.ts';
 import { proxyConf } from './proxy-config.ts';
@@ -82,7 +81,6 @@ export default component({
 
 function hostResources(ctx: HostContext): readonly Resource[] {
   return [
-    refuseWhileRunning(STORE_UNITS.radosgw),
     configFile(ctx, {
       path: CONF,
       format: 'ini',

@@ -2,7 +2,6 @@
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
-import { STORE_UNITS } from '../shared/object-store.ts';
 
 export const NAME = 'swift';
 export const NODE = '/srv/node';
@@ -24,7 +23,7 @@ export const HASH_SECRET = 'swift/hash-suffix';
 export const DISKS_SECRET = 'swift/disks';
 export const RINGS_SECRET = 'swift/rings';
 
-export const PROXY_UNIT = STORE_UNITS.swift;
+export const PROXY_UNIT = 'swift-proxy';
 export const SERVER_UNITS = KINDS.map((kind) => `swift-${kind}`);
 
 /** Background daemons of a storage host, with the configuration file of each. */

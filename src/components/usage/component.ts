@@ -75,7 +75,7 @@ function ledger(): Resource {
   });
 }
 
-/** A purge starts only when what it removes has been recorded. */
+/** On a host with a running database, a purge starts only when what it removes has been recorded. */
 function beforePurges(ctx: HostContext): readonly Resource[] {
   const here = ['nova', 'cinder'].filter((service) => ctx.members(service).some(({ name }) => name === ctx.host.name));
   return here.map((service) =>

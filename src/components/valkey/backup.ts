@@ -6,10 +6,13 @@ import type { ClusterContext } from '../../model/component.ts';
 import { sh } from '../../remote/shell.ts';
 import { PRUNE_KEPT, TIME } from '../../resources/kept-scripts.ts';
 import { stageFileProgram, stagePath, stagedScript } from '../shared/backup-stage.ts';
-import { MEMBER, NAME } from './config.ts';
+import { MEMBER, NAME, SENTINEL_STATE } from './config.ts';
 import { DATA, STOP, formSteps } from './members.ts';
 
 const STAGED = 'valkey.rdb';
+
+/** Without Sentinel's state no member starts, even after a reboot, until the group is formed again. */
+const HALT = `${STOP} && rm -f ${SENTINEL_STATE} && sync`;
 
 /** Through a file, so that a torn copy is noticed here. */
 const EXPORT = `set -eu
@@ -26,16 +29,16 @@ export function valkeyBackup(ctx: ClusterContext): Backup {
     title: "Gnocchi's measures",
     destroys: `every measure taken since the backup (kept beside, as ${DATA}.before-restore-TIME on one member)`,
     needsQuiet: true,
+    optional: true,
     stream: {
       hosts,
-      // A member that is down can still be restored to.
-      rank: () => ({ text: `case $(${MEMBER} state) in replica*) echo 0 ;; primary*) echo 1 ;; *) echo 2 ;; esac` }),
+      rank: () => ({ text: `case $(${MEMBER} state) in replica) echo 0 ;; primary*) echo 1 ;; *) exit 1 ;; esac` }),
       info: () => ({ text: `memory=$(${MEMBER} memory) && echo "content-bytes \${memory% *}"` }),
       export: () => EXPORT,
       staged: (target) => stagedScript(stagePath(target, STAGED)),
       stage: (target) => stageFileProgram(stagePath(target, STAGED), target),
       replace: (target) => [
-        ...hosts.map((host) => ({ host, does: 'stop Valkey and Sentinel', script: { text: STOP, timeout: 120 } })),
+        ...hosts.map((host) => ({ host, does: 'stop Valkey and Sentinel', script: { text: HALT, timeout: 120 } })),
         {
           host: target.host,
           does: 'put the restored measures in place',

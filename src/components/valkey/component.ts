@@ -1,5 +1,5 @@
 // Valkey under Sentinel: Gnocchi's store and coordinator. Clients ask the sentinels for the primary, over TLS.
-// Guarantees: formed once and never over data; a host without data never starts as the primary.
+// Guarantees: formed once and never over data; a member that is empty, or has not synced since its start, is not promoted.
 // Replication is asynchronous: a failover can lose the last writes. Manual: https://valkey.io/topics/sentinel/
 import member from '#programs/valkey/member.sh';
 import type { ConfigTree } from '../../formats/config-tree.ts';
@@ -18,8 +18,18 @@ import { TLS_DIRECTORY } from '../oslo/sections.ts';
 import { timer } from '../shared/timers.ts';
 import { valkeyBackup } from './backup.ts';
 import { CLIENT_TIMEOUT, DOWN_AFTER_MS, DOWN_AFTER_OPTION, FAILOVER_TIMEOUT_MS, MEMBER, NAME, PORT } from './config.ts';
-import { SECRET, SENTINEL, SENTINEL_PORT, SERVER, memberSettings, sentinelConf, valkeyConf } from './config.ts';
+import {
+  SECRET,
+  SENTINEL,
+  SENTINEL_PORT,
+  SENTINEL_STATE,
+  SERVER,
+  memberSettings,
+  sentinelConf,
+  valkeyConf,
+} from './config.ts';
 import { START_TIMEOUT, valkeyGroup } from './members.ts';
+import { valkeyRecovery } from './recovery.ts';
 
 const CERTIFICATE = { owner: 'root', group: NAME, uses: ['internal'] } as const;
 const METRICS = 'hastack-valkey-metrics';
@@ -57,6 +67,7 @@ export default component({
     { name: 'Valkey has memory for new measures', script: HAS_ROOM, advisory: true },
   ],
   backup: valkeyBackup,
+  recovery: valkeyRecovery,
   failure,
 });
 
@@ -84,7 +95,7 @@ function memberResources(ctx: HostContext): readonly Resource[] {
       notifies: [sentinel],
     }),
     file({ path: MEMBER, content: member, mode: '0755' }),
-    dropIn(SENTINEL, unitOf('sentinel', '/var/lib/valkey/sentinel.conf')),
+    dropIn(SENTINEL, unitOf('sentinel', SENTINEL_STATE)),
     dropIn(SERVER, unitOf('server', '/run/valkey/valkey.conf')),
     unit(SENTINEL, { group: NAME, startTimeout: START_TIMEOUT }),
     unit(SERVER, { group: NAME, startTimeout: START_TIMEOUT }),
@@ -99,6 +110,7 @@ function unitOf(part: 'server' | 'sentinel', conf: string): ConfigTree {
       NoExecPaths: '',
       ExecPaths: '',
       ExecStartPre: `${MEMBER} prepare-${part}`,
+      ...(part === 'server' ? { ExecStartPost: `${MEMBER} admit` } : {}),
       ExecStart: ['', `/usr/bin/valkey-${part} ${conf} --supervised systemd --daemonize no`],
       RestartSec: '1s',
       TimeoutStartSec: String(START_TIMEOUT),

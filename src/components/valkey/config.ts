@@ -14,6 +14,7 @@ export const SENTINEL_PORT = 26_379;
 export const SERVER = 'valkey-server';
 export const SENTINEL = 'valkey-sentinel';
 export const MEMBER = '/usr/local/lib/hastack/valkey-member';
+export const SENTINEL_STATE = '/var/lib/valkey/sentinel.conf';
 /** What Sentinel calls the primary and its replicas. */
 const GROUP = 'hastack';
 

@@ -2,6 +2,7 @@
 # Written by hastack. One member of the Valkey group: prepares the starts of its server and sentinel, and reports on them.
 # Sentinel rewrites the configuration files of both, so each starts from a copy of hastack's file with the current
 # primary added. A server starts as the primary only if a majority of sentinels has been asked and it has data.
+# A replica can be promoted only after its first sync: Sentinel cannot tell which of two restarted ones is stale.
 # Manual: https://valkey.io/topics/sentinel/, https://valkey.io/topics/replication/
 set -eu
 # shellcheck source=/dev/null
@@ -10,6 +11,8 @@ export REDISCLI_AUTH
 umask 027
 
 DATA=/var/lib/valkey/appendonlydir
+COMPLETE=$DATA/hastack-complete
+CHOSEN=/var/lib/valkey/hastack-chosen
 STATE=/var/lib/valkey/sentinel.conf
 RUNNING=/run/valkey/valkey.conf
 
@@ -66,16 +69,17 @@ prepare_sentinel() {
 }
 
 prepare_server() {
+  cat /etc/valkey/valkey.conf >"$RUNNING"
+  if [ -e "$CHOSEN" ]; then rm "$CHOSEN"; return; fi
   for _ in $(seq 30); do
     all=$(opinions)
     primary=$(echo "$all" | sed -n '1s/.* //p')
     if [ "$(echo "$all" | grep -c .)" -lt "$QUORUM" ]; then
       why="fewer than $QUORUM sentinels answer"
-    elif [ "$primary" = "$OWN" ] && [ ! -d "$DATA" ]; then
+    elif [ "$primary" = "$OWN" ] && [ ! -e "$COMPLETE" ]; then
       why='this host has no data and would empty the replicas: waiting for a failover'
     else
-      cat /etc/valkey/valkey.conf >"$RUNNING"
-      [ "$primary" = "$OWN" ] || echo "replicaof $primary $PORT" >>"$RUNNING"
+      [ "$primary" = "$OWN" ] || printf 'replicaof %s %s\nreplica-priority 0\n' "$primary" "$PORT" >>"$RUNNING"
       return
     fi
     sleep 1
@@ -83,18 +87,41 @@ prepare_server() {
   fail "$why"
 }
 
+# Runs beside the server until that has the primary's data on its disk.
+admit() {
+  until [ "$(ask "$OWN" "$PORT" info replication persistence |
+    grep -cxE 'role:master|master_link_status:up|aof_rewrite_(in_progress|scheduled):0')" = 3 ] &&
+    touch "$COMPLETE" && [ "$(ask "$OWN" "$PORT" config set replica-priority 100)" = OK ]; do
+    sleep 1
+  done
+}
+
 # seed PRIMARY: for the first formation and a restore, while no member runs.
 seed() {
-  [ "$1" != "$OWN" ] || mkdir -p "$DATA"
+  [ "$1" != "$OWN" ] || { mkdir -p "$DATA"; touch "$COMPLETE"; }
   write_state "$1" 0 0 0
+}
+
+# For a recovery, while this member is stopped: it starts as the primary, and the other sentinels adopt its higher epoch.
+take_over() {
+  [ -e "$COMPLETE" ] || fail 'this host has no data'
+  newest=$({ echo 0; opinions; [ ! -s "$STATE" ] || remembered current-epoch 3; } | sort -rn | head -n 1)
+  epoch=$((${newest% *} + 1))
+  write_state "$OWN" "$epoch" "$epoch" "$epoch"
+  touch "$CHOSEN"
+}
+
+# Prints when this member last wrote, if it has data.
+written() {
+  [ ! -e "$COMPLETE" ] || stat -c 'written %Y' "$DATA"/* | sort -rn -k 2 | head -n 1
 }
 
 # One line; exit status 0 when this member serves and its sentinel could lead a failover.
 state() {
   info=$(ask "$OWN" "$PORT" info replication)
-  case $(echo "$info" | field role)/$(echo "$info" | field master_link_status) in
-    master/) role=primary primary=$OWN ;;
-    slave/up) role=replica primary=$(echo "$info" | field master_host) ;;
+  case $(echo "$info" | field role)/$(echo "$info" | field master_link_status)/$(echo "$info" | field slave_priority) in
+    master/*) role=primary primary=$OWN ;;
+    slave/up/[1-9]*) role=replica primary=$(echo "$info" | field master_host) ;;
     slave/*) echo 'replica, not in sync'; return 1 ;;
     *) echo 'the server does not answer'; return 1 ;;
   esac
@@ -123,6 +150,7 @@ metrics() {
 
 # For drills: makes this member the primary, and waits until all others replicate from it.
 promote() {
+  state >/dev/null || fail 'this member is not in sync'
   trap 'ask "$OWN" "$PORT" config set replica-priority 100 >/dev/null' EXIT
   ask "$OWN" "$PORT" config set replica-priority 1 >/dev/null
   for _ in $(seq 90); do
@@ -140,7 +168,10 @@ promote() {
 case ${1:-} in
   prepare-sentinel) prepare_sentinel ;;
   prepare-server) prepare_server ;;
+  admit) admit & ;;
   seed) seed "$2" ;;
+  take-over) take_over ;;
+  written) written ;;
   state) state ;;
   memory) memory ;;
   metrics) metrics "$2" ;;

@@ -3,13 +3,16 @@ import type { ClusterContext } from '../../model/component.ts';
 import type { MemberGroup, MemberState, MemberStep } from '../../model/member-group.ts';
 import { sh } from '../../remote/shell.ts';
 import { startUnitScript } from '../../resources/unit-scripts.ts';
-import { MEMBER, NAME, SENTINEL, SERVER } from './config.ts';
+import { MEMBER, NAME, SENTINEL, SENTINEL_STATE, SERVER } from './config.ts';
 
 export const DATA = '/var/lib/valkey/appendonlydir';
 /** Seconds: a member loads its data, then copies the primary's. */
 export const START_TIMEOUT = 300;
 
-const READ = `for each in ${DATA} /var/lib/valkey/sentinel.conf /var/lib/valkey/dump.rdb; do [ ! -e $each ] || echo trace; done
+/** The last: the only survivor, which new hosts must be able to join. */
+const SERVING = ['primary', 'replica', 'primary, but its sentinel has no majority'];
+
+const READ = `for each in ${DATA} ${SENTINEL_STATE} /var/lib/valkey/dump.rdb; do [ ! -e $each ] || echo trace; done
 [ -x ${MEMBER} ] && ${MEMBER} state 2>&1 || :
 `;
 
@@ -28,10 +31,10 @@ export function valkeyGroup(ctx: ClusterContext): MemberGroup {
   };
 }
 
-function parseMember(output: string): MemberState {
+export function parseMember(output: string): MemberState {
   const lines = output.trim().split('\n');
   const detail = lines.findLast((line) => line !== 'trace' && line !== '') ?? 'not installed';
-  return { trace: lines.includes('trace'), running: detail === 'primary' || detail === 'replica', detail };
+  return { trace: lines.includes('trace'), running: SERVING.includes(detail), detail };
 }
 
 /** Starts all members with this primary. No member may run; the others' data is replaced by the primary's. */
@@ -39,7 +42,6 @@ export function formSteps(ctx: ClusterContext, primary: string): readonly Member
   const others = ctx.members(NAME).flatMap(({ name }) => (name === primary ? [] : [name]));
   const onEach = (does: string, text: string): readonly MemberStep[] =>
     [primary, ...others].map((host) => ({ host, does, script: { text, timeout: START_TIMEOUT + 30 } }));
-  const start = (name: string): string => startUnitScript({ name, startTimeout: START_TIMEOUT });
   return [
     ...onEach('stop Valkey and Sentinel', STOP),
     ...onEach(
@@ -49,6 +51,10 @@ export function formSteps(ctx: ClusterContext, primary: string): readonly Member
     ...onEach('start Sentinel', start(SENTINEL)),
     ...onEach('start Valkey', start(SERVER)),
   ];
+}
+
+export function start(name: string): string {
+  return startUnitScript({ name, startTimeout: START_TIMEOUT });
 }
 
 export const STOP = `systemctl stop ${SENTINEL}.service ${SERVER}.service`;

@@ -2,6 +2,7 @@
 // secrets that belong to it and the operator's state. Nothing is whole before the last rename (store/backup-directory).
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
+import { HastackError } from '../../model/error.ts';
 import type { BackupDraft, BackupManifest, BackupManifestPart } from '../../store/backup-directory.ts';
 import { sealFile } from '../../store/sealed-file.ts';
 import { parseFacts, parseInfo, settle } from './facts.ts';
@@ -52,6 +53,24 @@ export async function takeBackup(
     draft.discard();
     throw error;
   }
+}
+
+/** Leaves out the optional parts that no host can give, with a warning. */
+export async function withoutUnreadable(
+  tools: BackupTools,
+  parts: readonly NamedBackup[],
+): Promise<readonly NamedBackup[]> {
+  const readable: NamedBackup[] = [];
+  for (const part of parts) {
+    try {
+      if (part.optional === true) await chooseHost(tools, part);
+      readable.push(part);
+    } catch (error) {
+      if (!(error instanceof HastackError) || error.code !== 'refused') throw error;
+      tools.emit({ event: 'warning', message: `this backup lacks ${part.title}: ${error.message}` });
+    }
+  }
+  return readable;
 }
 
 async function takeStream(tools: BackupTools, taking: Taking, part: NamedBackup): Promise<BackupManifestPart> {

@@ -72,8 +72,10 @@ it('keeps a project that has containers, with all that is in it', async () => {
   const login = settingsFor(cloud).admin;
   const making = { session: await openSession(client, login), mark, clock: fastClock, signal: undefined };
   const found = { kind: 'project', key: 'Default/old', id, made: true, fields: {} } as const;
-  const removal = removeProject(making, { client, login, emit: () => undefined }, found);
-  await expect(removal).rejects.toThrow(/has the container "theses"/);
+  const remove = async () => removeProject(making, { client, login, emit: () => undefined }, found);
+  cloud.fail(/^GET .*AUTH_/, 1, 500);
+  await expect(remove()).rejects.toThrow(/500/);
+  await expect(remove()).rejects.toThrow(/has the container "theses"/);
   expect(cloud.left()).toEqual(expect.arrayContaining(['volumes data', 'objects draft', 'projects old']));
 
   for (const user of table(cloud.state, 'users').values()) user['reseller'] = true;

@@ -4,6 +4,7 @@ import { objectName } from '../../model/cloud-objects.ts';
 import type { FoundObject } from '../../model/cloud-objects.ts';
 import { HastackError } from '../../model/error.ts';
 import type { Emit } from '../../model/event.ts';
+import { isStatus } from '../../openstack/api-error.ts';
 import { assertOwned } from '../../openstack/owned.ts';
 import { errorText } from '../verify/error-text.ts';
 import { deleteProject, emptyProject, enterProject } from '../verify/sweep.ts';
@@ -62,7 +63,7 @@ async function assertNoContainers({ admin, session, projectId, signal }: Where, 
   const [first] =
     (await session.request<readonly { readonly name: string }[] | undefined>('object', call).catch((error: unknown) => {
       // Somebody else's object store may not admit members at all.
-      if (admin.opensAccounts === true) throw error;
+      if (admin.opensAccounts === true || !isStatus(error, 401, 403, 404)) throw error;
       emit({ event: 'warning', message: `${name} may leave objects behind: ${errorText(error)}` });
     })) ?? [];
   if (first === undefined) return;
