@@ -42,6 +42,7 @@ export function tempestConf({ cloud, found, guestUser, dashboard }) {
     },
     dashboard: { dashboard_url: `https://${new URL(cloud.auth.auth_url).hostname}/` },
     'object-storage-feature-enabled': { discoverable_apis: found.objectApis.join(','), container_sync: false },
+    telemetry_services: { metric_backends: 'gnocchi' },
     ...(found.services.includes('compute') ? instances(found, guestUser) : {}),
   };
 }

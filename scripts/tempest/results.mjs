@@ -6,12 +6,18 @@ export const LEAST_SHARE = 0.95;
 /** The sets of optional services, with the service's type in the catalog. */
 const OPTIONAL = { object_storage: 'object-store', aodh: 'alarming', gnocchi: 'metric', octavia: 'load-balancer' };
 
+const PLUGINS = {
+  aodh: 'telemetry_tempest_plugin.aodh.api.',
+  gnocchi: 'telemetry_tempest_plugin.scenario.test_gnocchi.',
+  octavia: 'octavia_tempest_plugin.tests.api.',
+};
+
 /** In the order in which `--set all` runs them. */
 export const SETS = ['compute', 'volume', 'image', 'network', 'identity', 'scenario', ...Object.keys(OPTIONAL)];
 
 export function setOf(test) {
-  if (test.startsWith('octavia_tempest_plugin.')) return 'octavia';
-  return /^(?:telemetry_tempest_plugin|tempest)\.(?:serial_tests\.)?(?:api\.)?(\w+)/.exec(test)?.[1];
+  const ofPlugin = Object.keys(PLUGINS).find((set) => test.startsWith(PLUGINS[set]));
+  return ofPlugin ?? /^tempest\.(?:serial_tests\.)?(?:api\.)?(\w+)/.exec(test)?.[1];
 }
 
 /** Test ids of these sets, in their order and without attributes, from the output of `runner.py list`. */

@@ -18,8 +18,7 @@ PACKAGES = (
     "tempest.api",
     "tempest.scenario",
     "tempest.serial_tests",
-    "telemetry_tempest_plugin.aodh",
-    "telemetry_tempest_plugin.gnocchi",
+    "telemetry_tempest_plugin",
     "octavia_tempest_plugin.tests.api",
 )
 FORK = multiprocessing.get_context("fork")

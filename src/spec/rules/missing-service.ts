@@ -18,7 +18,7 @@ const APIS = SERVICE_NAMES.filter((name) => SERVICES[name].openstack !== undefin
 const DEPENDENCIES: readonly Dependency[] = [
   { providers: ['keystone'], users: APIS.filter((name) => name !== 'keystone') },
   { providers: ['galera', 'mariadb'], users: APIS.filter((name) => SERVICES[name].openstack?.localDatabase === true) },
-  { providers: ['rabbitmq'], users: ['nova', 'neutron', 'cinder', 'heat'] },
+  { providers: ['rabbitmq'], users: ['nova', 'neutron', 'cinder', 'heat', 'ceilometer', 'aodh'] },
   { providers: ['haproxy'], users: SERVICE_NAMES.filter((name) => SERVICES[name].atVip === true) },
   { providers: ['keepalived'], users: ['haproxy', 'pacemaker'] },
   { providers: ['pacemaker'], users: ['instance-ha', 'drbd'] },
