@@ -28,18 +28,24 @@ export interface Schema {
   readonly databases: readonly DbSync[];
 }
 
-/** A step `on: 'one'`: runs when the package has another version than last time, or the schema is not there. */
+/**
+ * A step `on: 'one'`: runs when the package has another version than last time, or the schema is not there.
+ * The version is the comment of the first database, so a replaced host knows it. Earlier releases kept it in a file.
+ */
 export function schema(options: Schema): Resource {
-  const version = `/var/lib/hastack/${options.name}-schema`;
-  const installed = `"$(dpkg-query -W -f '\${Version}' ${options.package})"`;
+  const file = `/var/lib/hastack/${options.name}-schema`;
+  const installed = `$(dpkg-query -W -f '\${Version}' ${options.package})`;
+  const first = options.databases[0]?.database ?? '';
+  const comment = `SELECT SCHEMA_COMMENT FROM information_schema.SCHEMATA WHERE SCHEMA_NAME = '${first}'`;
+  const synced = `$(mariadb -N -e "${comment}" 2>/dev/null | grep . || cat ${file} 2>/dev/null)`;
   const there = options.databases.map(
     ({ database }) => `mariadb -N -e 'SELECT 1 FROM ${database}.alembic_version' 2>/dev/null | grep -q 1`,
   );
   return runOnce({
     name: `${options.name}-db-sync`,
     // The schema belongs to the installed version, and it is in the database that this member has.
-    unless: [`[ "$(cat ${version} 2>/dev/null)" = ${installed} ]`, ...there].join(' && '),
-    script: `${options.databases.map(dbSyncScript).join('')}printf %s ${installed} > ${version}`,
+    unless: [`[ "${synced}" = "${installed}" ]`, ...there].join(' && '),
+    script: `${options.databases.map(dbSyncScript).join('')}mariadb -e "ALTER DATABASE ${first} COMMENT '${installed}'"`,
     timeout: 600,
   });
 }
