@@ -71,6 +71,10 @@ function filterOptions(ctx: HostContext): ConfigTree {
       secret_cache_duration: 60,
     },
     keystoneauth: { use: 'egg:swift#keystoneauth', operator_roles: 'admin, member', project_reader_roles: 'reader' },
-    versioned_writes: { use: 'egg:swift#versioned_writes', allow_object_versioning: true },
+    versioned_writes: {
+      use: 'egg:swift#versioned_writes',
+      allow_versioned_writes: true,
+      allow_object_versioning: true,
+    },
   };
 }
