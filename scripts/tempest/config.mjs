@@ -35,13 +35,22 @@ export function tempestConf({ cloud, found, guestUser, dashboard }) {
     oslo_concurrency: { lock_path: '/srv/work/lock' },
     ...logIn(cloud),
     // The new defaults and scopes are on everywhere but in Cinder.
-    enforce_scope: { keystone: true, nova: true, neutron: true, glance: true, placement: true, cinder: false },
+    enforce_scope: {
+      keystone: true,
+      nova: true,
+      neutron: true,
+      glance: true,
+      placement: true,
+      cinder: false,
+      octavia: true,
+    },
     service_available: {
       ...Object.fromEntries(Object.entries(TYPES).map((each) => [each[0], offered(each)])),
       horizon: dashboard,
     },
     dashboard: { dashboard_url: `https://${new URL(cloud.auth.auth_url).hostname}/` },
     'object-storage-feature-enabled': { discoverable_apis: found.objectApis.join(','), container_sync: false },
+    ...octavia(cloud),
     telemetry_services: { metric_backends: 'gnocchi' },
     ...(found.services.includes('compute') ? instances(found, guestUser) : {}),
   };
@@ -70,6 +79,32 @@ function instances(found, guestUser) {
       img_file: found.imageFile ?? undefined,
       img_disk_format: found.imageFormat ?? undefined,
       target_dir: '/var/tmp',
+    },
+  };
+}
+
+/** For the OVN provider. Tests of what it does not implement skip themselves. */
+function octavia({ region_name: region }) {
+  return {
+    load_balancer: {
+      region,
+      provider: 'ovn',
+      enabled_provider_drivers: 'ovn:TCP and UDP load balancing in OVN',
+      RBAC_test_type: 'keystone_default_roles',
+      enforce_new_defaults: true,
+      octavia_svc_username: 'hastack-octavia',
+      test_with_ipv6: false,
+      build_interval: 1,
+      check_interval: 1,
+      lb_build_interval: 1,
+    },
+    'loadbalancer-feature-enabled': {
+      not_implemented_is_error: false,
+      terminated_tls_enabled: false,
+      prometheus_listener_enabled: false,
+      l7_protocol_enabled: false,
+      pool_algorithms_enabled: false,
+      l4_protocol: 'TCP',
     },
   };
 }

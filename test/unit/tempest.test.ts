@@ -55,3 +55,11 @@ it('does not want the tests of an object store where there is none', () => {
   const tests = ['tempest.api.object_storage.test_x.X.test_a', A];
   expect([ofCloud(tests, ['image']), ofCloud(tests, ['object-store'])]).toEqual([[A], tests]);
 });
+
+it("finds the plugins' API tests, and no scenario that needs a guest", () => {
+  const alarm = 'telemetry_tempest_plugin.aodh.api.test_alarming_api.TelemetryAlarmingAPITest.test_alarm_list';
+  const pool = 'octavia_tempest_plugin.tests.api.v2.test_pool.PoolAPITest.test_TCP_SIP_pool_create';
+  const scaling = 'telemetry_tempest_plugin.scenario.test_telemetry_integration.Test.test_autoscaling';
+  const tests = listed(`${pool}[id-1]\n${scaling}\n${alarm}`, ['scenario', 'aodh', 'gnocchi', 'octavia']);
+  expect([tests, ofCloud(tests, ['alarming'])]).toEqual([[alarm, pool], [alarm]]);
+});
