@@ -10,18 +10,21 @@ interface Dependency {
   /** Any one of them will do. */
   readonly providers: readonly ServiceName[];
   readonly users: readonly ServiceName[];
+  /** With one of these, the configuration cannot even be written. */
+  readonly fatalWith?: readonly ServiceName[];
 }
 
 const APIS = SERVICE_NAMES.filter((name) => SERVICES[name].openstack !== undefined);
 
 /** Not listed: memcached, which is optional, and what has its own rule, such as the stores of Glance and Cinder. */
 const DEPENDENCIES: readonly Dependency[] = [
-  { providers: ['keystone'], users: APIS.filter((name) => name !== 'keystone') },
+  { providers: ['keystone'], users: APIS.filter((name) => name !== 'keystone'), fatalWith: APIS },
   { providers: ['galera', 'mariadb'], users: APIS.filter((name) => SERVICES[name].openstack?.localDatabase === true) },
   { providers: ['rabbitmq'], users: ['nova', 'neutron', 'cinder', 'heat', 'ceilometer', 'aodh'] },
   { providers: ['haproxy'], users: SERVICE_NAMES.filter((name) => SERVICES[name].atVip === true) },
   { providers: ['keepalived'], users: ['haproxy', 'pacemaker'] },
-  { providers: ['pacemaker'], users: ['instance-ha', 'drbd'] },
+  { providers: ['pacemaker'], users: ['instance-ha'], fatalWith: ['nova'] },
+  { providers: ['pacemaker'], users: ['drbd'] },
   { providers: ['placement'], users: ['nova'] },
   { providers: ['glance'], users: ['nova'] },
   { providers: ['neutron'], users: ['nova'] },
@@ -34,7 +37,7 @@ export default specRule({
   source: 'OpenStack installation guide, "Minimal deployment"',
   reads: ['hosts', 'services', 'preset', 'availability'],
   check: ({ spec, cluster }) =>
-    DEPENDENCIES.flatMap(({ providers, users }): readonly Hit[] => {
+    DEPENDENCIES.flatMap(({ providers, users, fatalWith = [] }): readonly Hit[] => {
       const off = providers.find((name) => own(spec.services, name) === false);
       const waiting = users.filter((name) => name in cluster.services);
       if (off === undefined || waiting.length === 0 || providers.some((name) => name in cluster.services)) return [];
@@ -42,6 +45,7 @@ export default specRule({
         {
           path: ['services', off],
           on: 'key',
+          severity: fatalWith.some((name) => name in cluster.services) ? 'critical' : 'warning',
           message: `${off} is off, but ${listed(waiting)} ${waiting.length === 1 ? 'needs' : 'need'} it.`,
           remediation: `Remove ${off}: false, or turn off what needs it.`,
         },

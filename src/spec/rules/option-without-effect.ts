@@ -17,6 +17,7 @@ export default specRule({
   check: (input) =>
     unreadKeys(input.spec, [
       ...storeOptions(input),
+      ...databaseOptions(input),
       ...diskOptions(input),
       ...networkUses(input),
       ...accessOptions(input),
@@ -37,6 +38,17 @@ function storeOptions({ cluster }: RuleInput): readonly Unread[] {
     };
   };
   return [only('glance', 'server', 'nfs'), only('cinder', 'server', 'nfs'), only('cinder', 'volumeGroup', 'lvm')];
+}
+
+function databaseOptions({ cluster: { services } }: RuleInput): readonly Unread[] {
+  return [
+    {
+      path: ['services', 'mariadb', 'mode'],
+      when: services['mariadb']?.['mode'] === 'active-active',
+      because: 'the database runs on the DRBD primary only',
+      fix: 'Use Galera on three hosts',
+    },
+  ];
 }
 
 /** With Ceph, spec.ceph-storage and spec.existing-ceph report disks that it does not take. */

@@ -55,6 +55,7 @@ import sharedInterface from './shared-interface.ts';
 import singleFailureDomain from './single-failure-domain.ts';
 import standbyWithoutMirror from './standby-without-mirror.ts';
 import swiftStorage from './swift-storage.ts';
+import twoDatabases from './two-databases.ts';
 import unknownConfigFile from './unknown-config-file.ts';
 import unknownFailure from './unknown-failure.ts';
 import unknownReference from './unknown-reference.ts';
@@ -124,6 +125,7 @@ export const SPEC_RULES = [
   singleFailureDomain,
   standbyWithoutMirror,
   swiftStorage,
+  twoDatabases,
   unknownConfigFile,
   unknownFailure,
   unknownReference,
@@ -194,6 +196,7 @@ export type SpecRuleFile =
   | 'single-failure-domain'
   | 'standby-without-mirror'
   | 'swift-storage'
+  | 'two-databases'
   | 'unknown-config-file'
   | 'unknown-failure'
   | 'unknown-reference'

@@ -1,5 +1,6 @@
-// Capabilities are promised tiers that exist.
+// Capabilities are promised tiers that exist, and every tier is promised.
 import { entriesOf } from '../lookup.ts';
+import type { Hit } from './rule.ts';
 import { specRule } from './rule.ts';
 import { knownInstead } from './wording.ts';
 
@@ -11,7 +12,8 @@ export default specRule({
   reads: ['availability'],
   check: ({ spec }) => {
     const tiers = Object.keys(spec.availability?.tiers ?? {});
-    return entriesOf(spec.availability?.capabilities).flatMap(([capability, tier]) => {
+    const promised = entriesOf(spec.availability?.capabilities);
+    const unknown = promised.flatMap(([capability, tier]): readonly Hit[] => {
       if (tier === undefined || tiers.includes(tier)) return [];
       return [
         {
@@ -21,5 +23,20 @@ export default specRule({
         },
       ];
     });
+    // A misspelt name explains the unused one.
+    return unknown.length > 0
+      ? unknown
+      : tiers.filter((name) => promised.every(([, tier]) => tier !== name)).map(unused);
   },
 });
+
+function unused(tier: string): Hit {
+  return {
+    path: ['availability', 'tiers', tier],
+    on: 'key',
+    severity: 'info',
+    impact: 'Neither simulate nor a drill checks it.',
+    message: `No capability has the tier ${tier}.`,
+    remediation: `Assign it under availability.capabilities, for example identity: ${tier}, or remove it.`,
+  };
+}

@@ -105,14 +105,28 @@ it.each([
 });
 
 it.each([
-  ['keystone: false', 'keystone is off, but glance, placement, nova, neutron and horizon need it'],
-  ['rabbitmq: false', 'rabbitmq is off, but nova and neutron need it'],
-  ['placement: false', 'placement is off, but nova needs it'],
-  ['instance-ha: true, pacemaker: false', 'pacemaker is off, but instance-ha needs it'],
-  ['instance-ha: true, keepalived: false', 'keepalived is off, but haproxy and pacemaker need it'],
-])('services: { %s } is a warning', async (services, says) => {
+  ['keystone: false', 'critical keystone is off, but glance, placement, nova, neutron and horizon need it'],
+  ['rabbitmq: false', 'warning rabbitmq is off, but nova and neutron need it'],
+  ['placement: false', 'warning placement is off, but nova needs it'],
+  ['instance-ha: true, pacemaker: false', 'critical pacemaker is off, but instance-ha needs it'],
+  ['instance-ha: true, keepalived: false', 'warning keepalived is off, but haproxy and pacemaker need it'],
+])('services: { %s } is named', async (services, says) => {
   const found = await check(`services: { ${services} }`, /is off, but/);
-  expect(found).toEqual([expect.stringContaining(`warning ${says}`)]);
+  expect(found).toEqual([expect.stringContaining(says)]);
+});
+
+it.each([
+  ['services: { mariadb: { mode: active-active } }', PAIR, 'warning services.mariadb.mode has no effect'],
+  ['services: { mariadb: true }', CLOUD, 'warning mariadb and galera are both on'],
+  [
+    'availability: { tiers: { gold: { survives: [host], within: 5s } } }',
+    CLOUD,
+    'info No capability has the tier gold',
+  ],
+])('%s is named', async (added, base, says) => {
+  const about = /mariadb\S* has no effect|No capability has|both on/;
+  expect(await check(added, about, base)).toEqual([expect.stringContaining(says)]);
+  expect(await check('', about, base)).toEqual([]);
 });
 
 it('a service may be off when nothing needs it, or when another takes its place', async () => {
