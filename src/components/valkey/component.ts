@@ -109,6 +109,8 @@ function unitOf(part: 'server' | 'sentinel', conf: string): ConfigTree {
       // Debian allows the unit to execute its daemon only.
       NoExecPaths: '',
       ExecPaths: '',
+      // Nothing writes Debian's PID file, and systemd would wait for it after ExecStartPost.
+      PIDFile: '',
       ExecStartPre: `${MEMBER} prepare-${part}`,
       ...(part === 'server' ? { ExecStartPost: `${MEMBER} admit` } : {}),
       ExecStart: ['', `/usr/bin/valkey-${part} ${conf} --supervised systemd --daemonize no`],
