@@ -13,7 +13,7 @@ import type { Mark } from './mark.ts';
 import { balancersIn, readListener } from './raw-balancers.ts';
 import type { ListenerParts, RawMember, RawPart } from './raw-balancers.ts';
 import { listIn } from './raw.ts';
-import type { Named, RawCloud } from './raw.ts';
+import type { Named, RawCloud, RawInstance } from './raw.ts';
 import { renamed } from './spec-names.ts';
 
 const AT_ONCE = 8;
@@ -94,9 +94,7 @@ async function listeners(known: Known): Promise<readonly FoundObject[]> {
     // As the spec spells it: by its address, or by the instance that has this address now. Users may add their own.
     const textsOf = (member: RawMember): readonly string[] => {
       const names = (instances.get(balancer.project_id) ?? [])
-        .filter(({ addresses }) =>
-          Object.values(addresses ?? {}).some((all) => all.some(({ addr }) => addr === member.address)),
-        ) // prettier-ignore
+        .filter((instance) => hasAddress(instance, member.address))
         .map(({ metadata, name }) => metadata?.[NAMED] ?? name);
       const texts = [...names, member.address].map((name) => memberText(name, member.protocol_port));
       const matching = texts.filter((text) => listed.includes(text));
@@ -107,6 +105,10 @@ async function listeners(known: Known): Promise<readonly FoundObject[]> {
   };
   const all = known.managed.flatMap((balancer) => balancer.listeners.map(async ({ id }) => read(balancer, id)));
   return (await Promise.all(all)).flat();
+}
+
+function hasAddress({ addresses = {} }: RawInstance, address: string): boolean {
+  return Object.values(addresses).some((all) => all.some(({ addr }) => addr === address));
 }
 
 export function listenerFields({ listener, pool, members, monitor }: ListenerParts, mark: Mark): Fields {

@@ -1,6 +1,6 @@
 // What Octavia says about load balancers and their parts.
 import { isStatus } from '../../openstack/api-error.ts';
-import { listLoadBalancers } from '../../openstack/load-balancers.ts';
+import { listLoadBalancers, showLoadBalancer } from '../../openstack/load-balancers.ts';
 import type { LoadBalancer } from '../../openstack/load-balancers.ts';
 import { OWNED_KINDS } from '../../openstack/owned-kinds.ts';
 import type { ApiObject } from '../../openstack/owned-kinds.ts';
@@ -71,16 +71,17 @@ export async function balancerOfPort(reader: Reader, portName = ''): Promise<Loa
   const [, ofAmphora, id] = /^(?:ovn-lb-vip|octavia-lb(-vrrp|-member)?)-([\da-f-]{36})$/.exec(portName) ?? [];
   if (id === undefined) return undefined;
   return ifAllowed(reader, async () => {
-    if (ofAmphora === undefined) return show<LoadBalancer>(reader, 'load balancer', id);
+    if (ofAmphora === undefined) return showLoadBalancer(reader, id);
     const call = { path: `/octavia/amphorae?id=${id}`, key: 'amphorae', signal: reader.signal };
     const [amphora] = await listAll<{ readonly loadbalancer_id: string | null }>(reader.session, 'load-balancer', call);
-    return show<LoadBalancer>(reader, 'load balancer', amphora?.loadbalancer_id);
+    const balancer = amphora?.loadbalancer_id;
+    return typeof balancer === 'string' ? showLoadBalancer(reader, balancer) : undefined;
   });
 }
 
 async function show<T>(
   { session, signal }: Reader,
-  kind: 'load balancer' | 'listener' | 'pool' | 'health monitor',
+  kind: 'listener' | 'pool' | 'health monitor',
   id: string | null | undefined,
 ): Promise<T | undefined> {
   if (typeof id !== 'string') return undefined;
