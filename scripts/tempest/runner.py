@@ -14,7 +14,13 @@ import sys
 import unittest
 from collections.abc import Iterator
 
-PACKAGES = ("tempest.api", "tempest.scenario", "tempest.serial_tests")
+PACKAGES = (
+    "tempest.api",
+    "tempest.scenario",
+    "tempest.serial_tests",
+    "telemetry_tempest_plugin",
+    "octavia_tempest_plugin.tests.api",
+)
 FORK = multiprocessing.get_context("fork")
 STOP = FORK.RawValue("b", False)
 
