@@ -57,7 +57,11 @@ export async function twinCloud() {
 }
 
 /** On a stand-alone file, whose objects have their own owner. Rejects with everything that the command printed. */
-export async function withCloudFile({ lab, directory }: TwinCloud, command: 'plan' | 'apply', text: string): Promise<string> {
+export async function withCloudFile(
+  { lab, directory }: TwinCloud,
+  command: 'plan' | 'apply',
+  text: string,
+): Promise<string> {
   await writeFile(join(directory, 'cloud.yaml'), text);
   const [program, ...words] = inLab(lab.names, [
     HASTACK,
