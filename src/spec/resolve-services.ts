@@ -37,7 +37,7 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
     );
   const placed = wanted
     .filter((name) => !lacksOne(name) && !lacksProvider(spec, preset, name))
-    .filter((name) => (planned === true || isDeployed(name)))
+    .filter((name) => planned === true || isDeployed(name))
     .map((name): readonly [string, ServiceOptions] => {
       const given = { ...own(preset.options, name), ...optionsOf(spec, name) };
       const asked = name === 'cinder' ? { ...given, ...onShare(spec, defaults) } : given;

@@ -1,14 +1,13 @@
 // Octavia with the OVN provider, on the twins `octavia` of specs/twins.json:
 //   HASTACK_DEPLOY=octavia npm run real -- test/real/octavia.test.ts
 // The resident tenant has a load balancer, which must serve after all of this.
-import { readFile, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { consoleRun } from '../../src/lab/console.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import { inLab } from '../../src/lab/namespace.ts';
 import type { DrillReport } from '../../src/model/drill.ts';
-import { cloudLogin } from '../../src/openstack/clouds-file.ts';
 import { logInToDashboard } from '../../src/openstack/dashboard.ts';
 import { MINUTES, run, say, scratch } from './support/lab-tools.ts';
 import { SPEC, TWINS, hastack, healthy, json } from './support/running-twins.ts';
@@ -16,7 +15,7 @@ import { type StockClient, labOf } from './support/stock-client.ts';
 import { withResidentTenant } from './support/tenant/hooks.ts';
 import { balanceSsh, floatingIpOf } from './support/tenant/load-balancer.ts';
 import { inGuest } from './support/tenant/records.ts';
-import { RESIDENT, loadState, tenantFile } from './support/tenant/state.ts';
+import { RESIDENT, loadState } from './support/tenant/state.ts';
 import { tenantClient } from './support/tenant/tenant.ts';
 import { apiOf, soon } from './support/twin-cloud.ts';
 
@@ -44,10 +43,9 @@ describe.skipIf(TWINS === undefined)('Octavia with OVN', { timeout: 30 * MINUTES
   });
 
   it('has its panel in Horizon', async () => {
-    const file = tenantFile(lab, 'clouds.yaml');
-    const { login } = cloudLogin({ file, text: await readFile(file, 'utf8') }, lab.cluster.name);
+    const { login, client: http } = await apiOf(lab);
     const url = `https://${new URL(login.url).hostname}/`;
-    const dashboard = await logInToDashboard({ ...login, client: (await apiOf(lab)).client, url, deadlineMs: MINUTES });
+    const dashboard = await logInToDashboard({ ...login, client: http, url, deadlineMs: MINUTES });
     expect(await dashboard.statusOf('/project/load_balancer/')).toBe(200);
   });
 

@@ -13,6 +13,7 @@ import type { Client } from '../oslo/daemons.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
+import { locks } from '../oslo/sections.ts';
 import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { withOvn } from '../shared/networks.ts';
@@ -65,7 +66,11 @@ export default component({
     { on: 'each', resources: watchdog },
     { on: 'one', resources: (ctx) => [servedThroughVip(ctx, NAME, 'load-balancer')] },
   ],
-  health: (ctx) => [answersOnHost(ctx, 'Octavia', { endpoint, unit: API }), ...agentHealth(ctx), clientHealth(housekeeping)],
+  health: (ctx) => [
+    answersOnHost(ctx, 'Octavia', { endpoint, unit: API }),
+    ...agentHealth(ctx),
+    clientHealth(housekeeping),
+  ],
   failure: ({ cluster, vipOf }) => [
     apiRule(
       { cluster },
@@ -85,6 +90,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
   const providers = providersOf(ctx.cluster);
   const secrets = [...account.secrets.map(({ name }) => name), ...providers.flatMap((each) => each.secrets ?? [])];
   return [
+    locks(NAME),
     configFile(ctx, {
       path: CONF,
       format: 'ini',

@@ -9,7 +9,7 @@ import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection } from '../oslo/identity.ts';
 import { RABBIT, transportUrl } from '../oslo/messaging.ts';
-import { MIDDLEWARE, POLICY } from '../oslo/sections.ts';
+import { MIDDLEWARE, POLICY, concurrencySection } from '../oslo/sections.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
 import { BUSY } from '../shared/balancer.ts';
 import { ovnProvider } from './ovn-provider.ts';
@@ -76,6 +76,7 @@ function commonSections(ctx: HostContext): ConfigTree {
     service_auth: client,
     // The OVN provider ignores valid_interfaces and would call the public endpoint (Launchpad 2110488).
     neutron: { ...client, endpoint_override: ctx.endpointUrl('network', 'internal') },
+    oslo_concurrency: concurrencySection(NAME),
     oslo_messaging: { topic: 'octavia_prov' },
     oslo_messaging_rabbit: RABBIT,
     oslo_middleware: MIDDLEWARE,

@@ -43,7 +43,8 @@ def connect(conf: str) -> Any:
 
 
 def pending_balancers(cursor: Any) -> list[str]:
-    cursor.execute(' UNION '.join(f'SELECT {owner} FROM {table} WHERE {PENDING}' for table, (_, owner) in TABLES.items()))
+    queries = [f'SELECT {owner} FROM {table} WHERE {PENDING}' for table, (_, owner) in TABLES.items()]
+    cursor.execute(' UNION '.join(queries))
     return [balancer for balancer, in cursor.fetchall()]
 
 
@@ -60,7 +61,8 @@ def release(cursor: Any, balancer: str, seconds: int) -> None:
         return
     rows = []
     for table, (_, owner) in TABLES.items():
-        cursor.execute(f'SELECT id, provisioning_status, {AGE} FROM {table} WHERE {PENDING} AND {owner} = %s', [balancer])
+        cursor.execute(f'SELECT id, provisioning_status, {AGE} FROM {table} WHERE {PENDING} AND {owner} = %s',
+                       [balancer])
         rows += [(table, *row) for row in cursor.fetchall()]
     if not rows or min(age for *_, age in rows) < seconds:
         return
@@ -73,8 +75,8 @@ def release(cursor: Any, balancer: str, seconds: int) -> None:
 
 
 def write_metrics(cursor: Any, target: str) -> None:
-    cursor.execute(f"SELECT COUNT(*) FROM load_balancer WHERE provisioning_status = 'ERROR' OR ({PENDING} AND {AGE} > %s)",
-                   [HOPELESS])
+    cursor.execute("SELECT COUNT(*) FROM load_balancer WHERE provisioning_status = 'ERROR' "
+                   f'OR ({PENDING} AND {AGE} > {HOPELESS})')
     with open(f'{target}.new', 'w', encoding='utf-8') as file:
         file.write(f'hastack_octavia_failed_load_balancers {cursor.fetchone()[0]}\n')
     os.replace(f'{target}.new', target)
