@@ -21,6 +21,7 @@ import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { VHOST } from '../shared/telemetry.ts';
 import { API, NAME, POLICY, aodhConf, apiIni, endpoint } from './config.ts';
 import { NOTIFIER, notifierResources } from './notifier.ts';
+import { noTracing, withoutTracing } from './tracing.ts';
 
 const EVALUATOR = 'aodh-evaluator';
 const LISTENER = 'aodh-listener';
@@ -102,9 +103,10 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     }),
     file({ path: '/etc/aodh/policy.d/hastack.yaml', content: managedHeader('#') + POLICY, notifies: [`unit:${API}`] }),
     configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
-    ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),
-    ...groupedUnit(ctx, EVALUATOR, workerUnit()),
-    ...groupedUnit(ctx, LISTENER, workerUnit()),
+    noTracing([API, EVALUATOR, LISTENER]),
+    ...groupedUnit(ctx, API, withoutTracing(uwsgiUnit({ name: API, ini, shared: true }))),
+    ...groupedUnit(ctx, EVALUATOR, withoutTracing(workerUnit())),
+    ...groupedUnit(ctx, LISTENER, withoutTracing(workerUnit())),
     ...notifierResources(ctx),
     // The history of alarms; the days are in aodh.conf.
     ...purgeTimer(ctx, NAME, ['aodh-expirer']),
