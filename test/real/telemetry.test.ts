@@ -54,6 +54,15 @@ describe.skipIf(TWINS === undefined)('telemetry', { timeout: 45 * MINUTES }, () 
     await hastack('plan', '--detailed-exitcode', '--lab', SPEC);
   });
 
+  it('lists alarms after the database has closed their connections', async () => {
+    // Once for each API.
+    const lists = async () =>
+      Promise.all([1, 2, 3].map(async () => member.request('alarming', { path: '/v2/alarms' })));
+    const before = await lists();
+    for (const host of ['tm1', 'tm2', 'tm3']) await on(host, "mariadb -e 'KILL USER aodh'");
+    expect(await lists()).toEqual(before);
+  });
+
   describe('usage', () => {
     let instance: MeteredInstance;
 
