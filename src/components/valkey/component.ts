@@ -42,6 +42,8 @@ export default component({
   roles: ['control'],
   after: ['certificates', 'firewall'],
   when: (cluster) => NAME in cluster.services,
+  // Sentinel manages the group, and a restore or recovery needs members to stay stopped.
+  startedBy: 'host',
   packages: [SERVER, SENTINEL, 'valkey-tools'],
   units: [`${SERVER}.service`, `${SENTINEL}.service`],
   secrets: [{ name: SECRET, kind: 'password' }],

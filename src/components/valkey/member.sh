@@ -13,6 +13,7 @@ umask 027
 DATA=/var/lib/valkey/appendonlydir
 COMPLETE=$DATA/hastack-complete
 CHOSEN=/var/lib/valkey/hastack-chosen
+WRITTEN=$DATA/hastack-written
 STATE=/var/lib/valkey/sentinel.conf
 RUNNING=/run/valkey/valkey.conf
 
@@ -69,6 +70,8 @@ prepare_sentinel() {
 }
 
 prepare_server() {
+  # Loading trims a file that a power cut has torn, which would make it look new.
+  if [ -e "$COMPLETE" ]; then last=$(written); echo "$last" >"$WRITTEN"; fi
   cat /etc/valkey/valkey.conf >"$RUNNING"
   if [ -e "$CHOSEN" ]; then rm "$CHOSEN"; return; fi
   for _ in $(seq 30); do
@@ -91,7 +94,7 @@ prepare_server() {
 admit() {
   until [ "$(ask "$OWN" "$PORT" info replication persistence |
     grep -cxE 'role:master|master_link_status:up|aof_rewrite_(in_progress|scheduled):0')" = 3 ] &&
-    touch "$COMPLETE" && [ "$(ask "$OWN" "$PORT" config set replica-priority 100)" = OK ]; do
+    touch "$COMPLETE" && rm -f "$WRITTEN" && [ "$(ask "$OWN" "$PORT" config set replica-priority 100)" = OK ]; do
     sleep 1
   done
 }
@@ -113,7 +116,8 @@ take_over() {
 
 # Prints when this member last wrote, if it has data.
 written() {
-  [ ! -e "$COMPLETE" ] || stat -c 'written %Y' "$DATA"/* | sort -rn -k 2 | head -n 1
+  [ -e "$COMPLETE" ] || return 0
+  grep -s . "$WRITTEN" || stat -c 'written %Y' "$COMPLETE" "$DATA"/appendonly* | sort -rn -k 2 | head -n 1
 }
 
 # One line; exit status 0 when this member serves and its sentinel could lead a failover.
