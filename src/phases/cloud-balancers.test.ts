@@ -117,6 +117,18 @@ flavors: { small: { vcpus: 1, ram: 1G } }\nimages: { tiny: { file: tiny.img } }`
     expect(addresses()).toEqual(['192.168.1.101', '192.168.1.103']);
   });
 
+  it('has no OVN monitor on an address while a member with it is deleted', async () => {
+    await apply(spec(`${HTTP}, ${HTTP.replace('80', '443')}`));
+    const from = cloud.changes.length;
+    await apply(spec(HTTP));
+    const changes = cloud.changes
+      .slice(from)
+      .map((change) => /^(\w+) .*\/([a-z]+s)\b/.exec(change)?.slice(1).join(' '));
+    expect(changes.slice(0, 3)).toEqual(['DELETE healthmonitors', 'DELETE healthmonitors', 'DELETE members']);
+    expect(changes).toContain('POST healthmonitors');
+    expect(counts()).toEqual([1, 1, 1, 2, 1, 1]);
+  });
+
   it('changes pool and monitor in place, and replaces them for another protocol', async () => {
     const amphora = (more: string): string => spec(HTTP.replace('}', `, ${more} }`), 'provider: amphora');
     await apply(amphora('monitor: true'));

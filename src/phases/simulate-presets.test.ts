@@ -173,7 +173,7 @@ describe('ceph: images and volumes on sto1 to sto3', () => {
   ]);
   describe('with Octavia', () => {
     const octavia: Change = ['\nservices:\n', '\nservices:\n  octavia: true\n'];
-    table('ceph', ['process/ctl1/octavia-api/frozen → load-balancer 2.8'], [octavia]);
+    table('ceph', ['process/ctl1/octavia-api/frozen → load-balancer 4'], [octavia]);
   });
 });
 

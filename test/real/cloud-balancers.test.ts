@@ -4,6 +4,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ovnDatabaseHosts } from '../../src/components/shared/networks.ts';
+import { consoleRun } from '../../src/lab/console.ts';
 import { systemClock } from '../../src/lib/system-clock.ts';
 import { createLoadBalancer, createPart, listLoadBalancers } from '../../src/openstack/load-balancers.ts';
 import type { LoadBalancer } from '../../src/openstack/load-balancers.ts';
@@ -53,11 +55,20 @@ describe.skipIf(TWINS === undefined)('declared load balancers', { timeout: 15 * 
     const web = await named('lb-web');
     const fields = { address: '192.168.13.253', protocol_port: 80, subnet_id: web.vip_subnet_id };
     await createPart(octavia(), { balancer: web.id, collection: `pools/${(await http()).pool?.id}/members`, fields });
-    await apply(withListeners('{ port: 80, members: [192.168.13.252], monitor: { interval: 7s } }'));
+    await apply(withListeners('{ port: 80, members: [vm, 192.168.13.252], monitor: { interval: 7s } }'));
     const { members, monitor } = await http();
-    expect(members.map(({ address }) => address).toSorted()).toEqual(['192.168.13.252', '192.168.13.253']);
+    const byAddress = members.filter(({ name }) => name !== 'vm').map(({ address }) => address);
+    expect(byAddress.toSorted()).toEqual(['192.168.13.252', '192.168.13.253']);
     expect(monitor).toMatchObject({ delay: 7, provisioning_status: 'ACTIVE' });
     expect(await named('lb-web')).toMatchObject({ id: web.id, listeners: [{}], pools: [{}] });
+  });
+
+  it('keep an address mapped in OVN when only its port changes', async () => {
+    await apply(withListeners('{ port: 80, members: [vm], memberPort: 8080 }'));
+    const { address } = (await http()).members.find(({ name }) => name === 'vm') ?? expect.unreachable('no vm');
+    const text = `ovn-nbctl --no-leader-only --bare --columns=ip_port_mappings find load_balancer name=${(await named('lb-web')).id}`;
+    const [host = ''] = ovnDatabaseHosts(twins.lab.cluster);
+    expect((await consoleRun(twins.lab, host, { text, timeout: 30 })).stdout).toContain(`${address}=`);
   });
 
   it("are removed with their floating IP, beside a user's load balancer", async () => {

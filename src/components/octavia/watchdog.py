@@ -48,10 +48,10 @@ def pending_balancers(cursor: Any) -> list[str]:
     return [balancer for balancer, in cursor.fetchall()]
 
 
-def outcome(table: str, status: str, deepest: int) -> str:
+def outcome(table: str, status: str, deepest: int | None) -> str:
     depth = TABLES[table][0]
     # A load balancer in ERROR can only be deleted, so one that was serving must not end there.
-    return 'ACTIVE' if status == 'PENDING_UPDATE' and (depth < deepest or depth == 0) else 'ERROR'
+    return 'ACTIVE' if status == 'PENDING_UPDATE' and (depth != deepest or depth == 0) else 'ERROR'
 
 
 def release(cursor: Any, balancer: str, seconds: int) -> None:
@@ -66,7 +66,10 @@ def release(cursor: Any, balancer: str, seconds: int) -> None:
         rows += [(table, *row) for row in cursor.fetchall()]
     if not rows or min(age for *_, age in rows) < seconds:
         return
-    deepest = max(TABLES[table][0] for table, *_ in rows)
+    depths = [TABLES[table][0] for table, *_ in rows]
+    # If the load balancer is not among them, the change was done: after a monitor's update, the provider forgets
+    # to report the listeners.
+    deepest = max(depths) if 0 in depths else None
     for table, row, status, age in rows:
         result = outcome(table, status, deepest)
         cursor.execute(f'UPDATE {table} SET provisioning_status = %s, updated_at = UTC_TIMESTAMP() '

@@ -136,7 +136,7 @@ function foundStep(
   return {
     host,
     does: `found the ${NAME[database]} database of OVN anew from this copy`,
-    destroys: `changes of the ${NAME[database]} database that only ${gone} had are lost${database === 'nb' ? '; `neutron-ovn-db-sync-util` writes what Neutron knows again' : '; northd and the hosts write it again'}`,
+    destroys: `changes of the ${NAME[database]} database that only ${gone} had are lost${database === 'nb' ? '; `neutron-ovn-db-sync-util` writes what Neutron knows again, and after it `octavia-ovn-db-sync-util` any load balancers' : '; northd and the hosts write it again'}`,
     script: {
       timeout: START_SECONDS + 150,
       text: `set -e

@@ -143,7 +143,9 @@ async function floatingIps(known: Known): Promise<readonly FoundObject[]> {
     const balancer = byNote.get(noted ?? '') ?? associated ?? noted;
     if (balancer === undefined) return [];
     const key = `${balancer}/${keyOf(networks.get(ip.floating_network_id) ?? ip.floating_network_id)}`;
-    const fields = { associated: associated === balancer, address: ip.floating_ip_address };
+    // One in ERROR may be replaced, which deletes its port.
+    const lasts = managed.find((each) => each.key === associated)?.provisioning_status !== 'ERROR';
+    const fields = { associated: associated === balancer && lasts, address: ip.floating_ip_address };
     // One that a user has moved to another port is in use there.
     const made = name !== undefined && (ip.port_id === null || associated !== undefined);
     return [{ kind: 'floating IP', key, id: ip.id, made, notes: made ? { name } : undefined, fields }];

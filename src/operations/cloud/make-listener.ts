@@ -3,12 +3,13 @@
 /* oxlint-disable no-await-in-loop -- Octavia takes one change of a load balancer at a time. */
 import { isDeepStrictEqual } from 'node:util';
 import { limiter } from '../../lib/limit.ts';
-import { keyOf, memberIn, outerKey, ownName } from '../../model/cloud-objects.ts';
+import { keyOf, memberIn, objectName, outerKey, ownName } from '../../model/cloud-objects.ts';
 import type { Fields, WantedObject } from '../../model/cloud-objects.ts';
 import { createPart, untilActive } from '../../openstack/load-balancers.ts';
 import type { LoadBalancer } from '../../openstack/load-balancers.ts';
 import type { OwnedKind } from '../../openstack/owned-kinds.ts';
 import { assertOwned, removeOwned } from '../../openstack/owned.ts';
+import { HastackError } from '../../model/error.ts';
 import { contains, parseAddress } from '../../spec/addresses.ts';
 import { isOwn, listenerFields } from './found-balancers.ts';
 import type { Ids } from './ids.ts';
@@ -65,8 +66,10 @@ async function settle(work: Work, object: WantedObject, existing?: string): Prom
   const id = parts?.listener.id ?? (await create(work, 'listeners', listener));
   const pool = await settlePool(work, object, { id, parts });
   const kept = pool === parts?.pool?.id ? parts : undefined;
-  await settleMembers(work, { pool, wanted: members, there: kept?.members ?? [] });
-  await settleMonitor(work, object, { pool, parts: kept });
+  const change = { pool, wanted: members, there: kept?.members ?? [] };
+  await checkPorts(work, object, change);
+  await settleMembers(work, change);
+  await settleMonitor(work, object, { pool, parts: await readListener(work, id) });
   const after = await readListener(work, id);
   const status = after === undefined ? 'DELETED' : textIn(listenerFields(after, work.mark)['status']);
   if (status === 'ACTIVE') return id;
@@ -117,11 +120,40 @@ function isPoolOwn({ mark }: Work, { pool, members, monitor }: ListenerParts): b
 /** Part by part: given a full pool, the OVN provider reports ACTIVE before the pool is gone. A failed pool locks its parts. */
 async function removePool(work: Work, { pool, members, monitor }: ListenerParts): Promise<void> {
   if (pool === undefined) return;
-  if (!hasFailed(pool)) {
-    if (monitor !== undefined) await remove(work, 'health monitor', monitor);
-    for (const { id } of members) await remove(work, 'pool member', { id, pool: pool.id });
+  await keepingOthersMonitored(work, members, async () => {
+    if (!hasFailed(pool)) {
+      if (monitor !== undefined) await remove(work, 'health monitor', monitor);
+      for (const { id } of members) await remove(work, 'pool member', { id, pool: pool.id });
+    }
+    await remove(work, 'pool', pool);
+  });
+}
+
+/**
+ * With a member, the OVN provider deletes the health check mapping of its address, and OVN then sends nothing to other
+ * members with that address. Their monitors are deleted before and created again after, which maps all their members.
+ */
+async function keepingOthersMonitored(work: Work, leaving: ListenerParts['members'], act: () => Promise<void>) {
+  const ids = new Set(leaving.map(({ id }) => id));
+  const shared = new Set(leaving.map(({ address }) => address));
+  const monitors = new Map<string, { readonly monitor: RawPart; readonly fields: object }>();
+  for (const { id } of work.balancer.provider === 'ovn' && ids.size > 0 ? work.balancer.listeners : []) {
+    const parts = await readListener(work, id);
+    if (parts?.monitor === undefined || !parts.members.some((each) => !ids.has(each.id) && shared.has(each.address)))
+      continue;
+    const { monitor, pool } = parts;
+    if (!isOwn(work.mark, monitor))
+      throw new HastackError({
+        code: 'refused',
+        message: `removing a member of load balancer ${work.balancer.name} would cut off its address in pool ${pool?.id}`,
+        hint: `delete that pool's health monitor ${monitor.id}, run the command again, then create the monitor again`,
+      });
+    const settings = listenerFields(parts, work.mark)['monitor'] as Fields;
+    monitors.set(monitor.id, { monitor, fields: { ...settings, pool_id: pool?.id, name: monitor['name'] } });
   }
-  await remove(work, 'pool', pool);
+  for (const { monitor } of monitors.values()) await remove(work, 'health monitor', monitor);
+  await act();
+  for (const { fields } of monitors.values()) await create(work, 'healthmonitors', fields);
 }
 
 interface Member {
@@ -144,9 +176,28 @@ async function settleMembers(work: Work, { pool, wanted, there }: Members): Prom
   const sound = there.filter((member) => !failed.includes(member));
   const missing = new Map(wanted.map((member) => [endOf(member), member]));
   const surplus = sound.filter((member) => !missing.delete(endOf(member)) && isOwn(work.mark, member));
-  for (const { id } of failed) await remove(work, 'pool member', { id, pool });
+  const removeAll = async (members: ListenerParts['members']): Promise<void> =>
+    keepingOthersMonitored(work, members, async () => {
+      for (const { id } of members) await remove(work, 'pool member', { id, pool });
+    });
+  await removeAll(failed);
   for (const member of missing.values()) await create(work, `pools/${pool}/members`, member);
-  for (const { id } of surplus) await remove(work, 'pool member', { id, pool });
+  await removeAll(surplus);
+}
+
+/** OVN sends nothing to a monitored member whose address has no port when the member is created. */
+async function checkPorts(work: Work, object: WantedObject, { wanted, there }: Members): Promise<void> {
+  if (work.balancer.provider !== 'ovn' || object.fields['monitor'] === null) return;
+  const withPort = new Set<unknown>();
+  for (const address of new Set([...wanted, ...there].map((member) => member.address)))
+    for (const port of await portsOf(work, `fixed_ips=${encodeURIComponent(`ip_address=${address}`)}`))
+      for (const ip of port.fixed_ips) withPort.add(ip.ip_address);
+  const without = wanted.map(({ address }) => address).filter((address) => !withPort.has(address));
+  if (without.length === 0) return;
+  const why = `no port has the address ${without.join(', ')}, so with a monitor OVN sends it nothing`;
+  if (without.length === wanted.length && there.some(({ address }) => withPort.has(address)))
+    throw refusal(object, why, 'create the port first, or write monitor: false');
+  work.tell(`${objectName(object)}: ${why}`);
 }
 
 async function wantedMembers(work: Work, object: WantedObject): Promise<readonly Member[]> {
@@ -181,10 +232,10 @@ async function settleMonitor(
   const { type, ...settings } = wanted ?? {};
   if (parts?.monitor !== undefined) {
     const { monitor } = parts;
-    // Octavia cannot change a monitor's type.
-    if (monitor['type'] === type && !hasFailed(monitor)) {
-      if (!isDeepStrictEqual(listenerFields(parts, work.mark)['monitor'], wanted))
-        await update(work, `healthmonitors/${monitor.id}`, { healthmonitor: settings });
+    if (!hasFailed(monitor) && isDeepStrictEqual(listenerFields(parts, work.mark)['monitor'], wanted)) return;
+    // Octavia cannot change a monitor's type. After any update, the OVN provider leaves the listener PENDING.
+    if (monitor['type'] === type && !hasFailed(monitor) && work.balancer.provider !== 'ovn') {
+      await update(work, `healthmonitors/${monitor.id}`, { healthmonitor: settings });
       return;
     }
     await remove(work, 'health monitor', monitor);

@@ -33,7 +33,7 @@ function overridable(): ReadonlySet<string> {
   const radosgw = { ceph: { ...controllers, devices: ['/dev/sdb'] }, radosgw: controllers };
   const telemetry = { valkey: {}, gnocchi: {}, ceilometer: {}, aodh: {} };
   const chrony = { chrony: { adjustClock: false } };
-  for (const options of [chrony, otherwise, pacemaker, pair, monitored, swift, radosgw, telemetry]) {
+  for (const options of [chrony, otherwise, pacemaker, pair, monitored, swift, radosgw, telemetry, { octavia: {} }]) {
     const cluster = cloudCluster({ overrides: { all, hosts: {} }, services: { ...services, ...options } });
     const deployed = clusterComponents(cluster, COMPONENTS);
     desiredState(cluster, deployed, fakeIdentity(cluster, deployed));
