@@ -26,7 +26,7 @@ import { apiOf, soon } from './support/twin-cloud.ts';
 
 /** Seconds. Each change of the instance is seen a few seconds late, which must be well below 1 % of its life. */
 const LIFETIME = 1800;
-/** It runs neither Nova nor the tenant's router. */
+/** It runs no API of Nova or Neutron. */
 const LOST = 'tm3';
 
 let lab: Lab;
@@ -52,6 +52,15 @@ describe.skipIf(TWINS === undefined)('telemetry', { timeout: 45 * MINUTES }, () 
   it('passes verify, and a second apply changes nothing', async () => {
     expect(await hastack('verify', '--lab', SPEC)).toContain('raised by an evaluator');
     await hastack('plan', '--detailed-exitcode', '--lab', SPEC);
+  });
+
+  it('lists alarms after the database has closed their connections', async () => {
+    // Once for each API.
+    const lists = async () =>
+      Promise.all([1, 2, 3].map(async () => member.request('alarming', { path: '/v2/alarms' })));
+    const before = await lists();
+    for (const host of ['tm1', 'tm2', 'tm3']) await on(host, "mariadb -e 'KILL USER aodh'");
+    expect(await lists()).toEqual(before);
   });
 
   describe('usage', () => {

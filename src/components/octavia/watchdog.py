@@ -48,14 +48,15 @@ def connect(conf: str) -> Any:
 
 
 def pending_balancers(cursor: Any) -> list[str]:
-    cursor.execute(' UNION '.join(f'SELECT {owner} FROM {table} WHERE {PENDING}' for table, (_, owner) in TABLES.items()))
+    queries = [f'SELECT {owner} FROM {table} WHERE {PENDING}' for table, (_, owner) in TABLES.items()]
+    cursor.execute(' UNION '.join(queries))
     return [balancer for balancer, in cursor.fetchall()]
 
 
-def outcome(table: str, status: str, deepest: int) -> str:
+def outcome(table: str, status: str, deepest: int | None) -> str:
     depth = TABLES[table][0]
     # A load balancer in ERROR can only be deleted, so one that was serving must not end there.
-    return 'ACTIVE' if status == 'PENDING_UPDATE' and (depth < deepest or depth == 0) else 'ERROR'
+    return 'ACTIVE' if status == 'PENDING_UPDATE' and (depth != deepest or depth == 0) else 'ERROR'
 
 
 def release(cursor: Any, balancer: str, seconds: int) -> None:
@@ -67,11 +68,15 @@ def release(cursor: Any, balancer: str, seconds: int) -> None:
         seconds = AMPHORA_SECONDS
     rows = []
     for table, (_, owner) in TABLES.items():
-        cursor.execute(f'SELECT id, provisioning_status, {AGE} FROM {table} WHERE {PENDING} AND {owner} = %s', [balancer])
+        cursor.execute(f'SELECT id, provisioning_status, {AGE} FROM {table} WHERE {PENDING} AND {owner} = %s',
+                       [balancer])
         rows += [(table, *row) for row in cursor.fetchall()]
     if not rows or min(age for *_, age in rows) < seconds:
         return
-    deepest = max(TABLES[table][0] for table, *_ in rows)
+    depths = [TABLES[table][0] for table, *_ in rows]
+    # If the load balancer is not among them, the change was done: after a monitor's update, the provider forgets
+    # to report the listeners.
+    deepest = max(depths) if 0 in depths else None
     for table, row, status, age in rows:
         result = outcome(table, status, deepest)
         cursor.execute(f'UPDATE {table} SET provisioning_status = %s, updated_at = UTC_TIMESTAMP() '
@@ -80,8 +85,8 @@ def release(cursor: Any, balancer: str, seconds: int) -> None:
 
 
 def write_metrics(cursor: Any, target: str) -> None:
-    cursor.execute(f"SELECT COUNT(*) FROM load_balancer WHERE provisioning_status = 'ERROR' OR ({PENDING} AND {AGE} > %s)",
-                   [HOPELESS])
+    cursor.execute("SELECT COUNT(*) FROM load_balancer WHERE provisioning_status = 'ERROR' "
+                   f'OR ({PENDING} AND {AGE} > {HOPELESS})')
     with open(f'{target}.new', 'w', encoding='utf-8') as file:
         file.write(f'hastack_octavia_failed_load_balancers {cursor.fetchone()[0]}\n')
     os.replace(f'{target}.new', target)

@@ -13,7 +13,7 @@ import type { Mark } from './mark.ts';
 import { balancersIn, readListener } from './raw-balancers.ts';
 import type { ListenerParts, RawMember, RawPart } from './raw-balancers.ts';
 import { listIn } from './raw.ts';
-import type { Named, RawCloud } from './raw.ts';
+import type { Named, RawCloud, RawInstance } from './raw.ts';
 import { renamed } from './spec-names.ts';
 
 const AT_ONCE = 8;
@@ -94,9 +94,7 @@ async function listeners(known: Known): Promise<readonly FoundObject[]> {
     // As the spec spells it: by its address, or by the instance that has this address now. Users may add their own.
     const textsOf = (member: RawMember): readonly string[] => {
       const names = (instances.get(balancer.project_id) ?? [])
-        .filter(({ addresses }) =>
-          Object.values(addresses ?? {}).some((all) => all.some(({ addr }) => addr === member.address)),
-        ) // prettier-ignore
+        .filter((instance) => hasAddress(instance, member.address))
         .map(({ metadata, name }) => metadata?.[NAMED] ?? name);
       const texts = [...names, member.address].map((name) => memberText(name, member.protocol_port));
       const matching = texts.filter((text) => listed.includes(text));
@@ -107,6 +105,10 @@ async function listeners(known: Known): Promise<readonly FoundObject[]> {
   };
   const all = known.managed.flatMap((balancer) => balancer.listeners.map(async ({ id }) => read(balancer, id)));
   return (await Promise.all(all)).flat();
+}
+
+function hasAddress({ addresses = {} }: RawInstance, address: string): boolean {
+  return Object.values(addresses).some((all) => all.some(({ addr }) => addr === address));
 }
 
 export function listenerFields({ listener, pool, members, monitor }: ListenerParts, mark: Mark): Fields {
@@ -141,7 +143,9 @@ async function floatingIps(known: Known): Promise<readonly FoundObject[]> {
     const balancer = byNote.get(noted ?? '') ?? associated ?? noted;
     if (balancer === undefined) return [];
     const key = `${balancer}/${keyOf(networks.get(ip.floating_network_id) ?? ip.floating_network_id)}`;
-    const fields = { associated: associated === balancer, address: ip.floating_ip_address };
+    // One in ERROR may be replaced, which deletes its port.
+    const lasts = managed.find((each) => each.key === associated)?.provisioning_status !== 'ERROR';
+    const fields = { associated: associated === balancer && lasts, address: ip.floating_ip_address };
     // One that a user has moved to another port is in use there.
     const made = name !== undefined && (ip.port_id === null || associated !== undefined);
     return [{ kind: 'floating IP', key, id: ip.id, made, notes: made ? { name } : undefined, fields }];
