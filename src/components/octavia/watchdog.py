@@ -1,4 +1,4 @@
-"""Ends changes of OVN load balancers that nobody is working on, and counts failed load balancers for Prometheus.
+"""Ends changes of load balancers that nobody is working on, and counts failed load balancers for Prometheus.
 
 Usage: watchdog.py OCTAVIA_CONF SECONDS METRICS_FILE
 
