@@ -80,7 +80,7 @@ function partRoutes(name: string, parent: string, root = `${ROOT}/${name}`): rea
     [`POST ${root}`, (asked, pool) => {
       const given: Readonly<Record<string, unknown>> = { pool_id: pool, ...asked.body[key] };
       const outer = one(asked, `${parent}s`, String(given[`${parent}_id`]));
-      const balancer = one(asked, 'loadbalancers', String(outer['balancer'] ?? outer.id));
+      const balancer = one(asked, 'loadbalancers', typeof outer['balancer'] === 'string' ? outer['balancer'] : outer.id);
       lock(balancer);
       const fields = { project_id: balancer.project_id, balancer: balancer.id, provisioning_status: statusOf(asked, name) };
       return { status: 201, body: { [key]: insert(asked.state, name, { name: '', ...given, ...fields }) } };

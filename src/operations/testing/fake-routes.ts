@@ -1,6 +1,6 @@
 // The calls of the fake cloud, as one list: `METHOD path` and what it does. See fake-cloud.ts.
 import { randomUUID } from 'node:crypto';
-import { ALL_SERVICES, insert, Refusal, table } from './fake-state.ts';
+import { type ALL_SERVICES, insert, Refusal, table } from './fake-state.ts';
 import { adminOnly, ID, kind, listed, mayAdminister, one, project, rows } from './fake-table.ts';
 import { OTHER_ROUTES } from './fake-other-routes.ts';
 import { STORAGE_ROUTES } from './fake-storage-routes.ts';
