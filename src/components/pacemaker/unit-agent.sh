@@ -12,6 +12,13 @@ state() {
   esac
 }
 
+# A resource that has left the configuration is called without parameters, and a failed stop would get the host fenced.
+# Its unit is left as it is.
+case $1/$unit in
+  monitor/) exit 7 ;;
+  stop/) exit 0 ;;
+esac
+
 case $1 in
   start)
     systemctl reset-failed -- "$unit" 2>/dev/null

@@ -27,6 +27,14 @@ it.each([
   ).toBe(code);
 });
 
+it.each([
+  ['monitor', 7],
+  ['stop', 0],
+])('%s of a resource that has left the configuration exits %i', (action, code) => {
+  const script = `systemctl() { return 1; }\n${agent}`;
+  expect(spawnSync('/bin/sh', ['-c', script, 'agent', action], { env: {} }).status).toBe(code);
+});
+
 it('marks started units where their start condition looks', () => {
   expect(agent).toContain(`started_here=${STARTED_HERE}\n`);
 });

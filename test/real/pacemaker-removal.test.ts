@@ -1,0 +1,25 @@
+// A service leaves a spec whose units Pacemaker runs:
+//   HASTACK_DEPLOY=add-ons-pacemaker npm run real -- test/real/pacemaker-removal.test.ts
+import { rmSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { MINUTES } from './support/lab-tools.ts';
+import { EDITED, edit, expectNoChanges } from './support/object-store-steps.ts';
+import { SPEC, TWINS, hastack, healthy } from './support/running-twins.ts';
+
+const on = async (script: string) => hastack('lab', 'shell', '--spec', SPEC, 'sw3', '--', 'sh', '-c', script);
+
+it.skipIf(TWINS === undefined)('is dropped by Pacemaker, and nobody is fenced', { timeout: 15 * MINUTES }, async () => {
+  await healthy();
+  const fenced = async () => on("crm_resource --wait >/dev/null; stonith_admin --history '*'");
+  const before = await fenced();
+  edit([['services', 'gnocchi'], false]);
+  try {
+    await hastack('apply', '--yes', '--lab', EDITED);
+    expect(await fenced()).toBe(before);
+    expect(await on('crm_mon --one-shot --inactive')).not.toMatch(/gnocchi|Failed/);
+  } finally {
+    rmSync(EDITED);
+  }
+  await hastack('apply', '--yes', '--lab', SPEC);
+  await expectNoChanges(SPEC);
+});
