@@ -224,8 +224,11 @@ describe("somebody else's objects", () => {
     expect(await plan(spec())).toEqual([]);
     await apply(spec(`${HTTP}, { port: 443, members: [192.168.1.101] }`));
     expect(await plan(BASE)).toEqual(['- listener shop/web/tcp:443']);
+    await expect(apply(BASE)).rejects.toThrow('would cut off its address');
+    expect(counts()).toEqual([1, 2, 2, 3, 2, 1]);
+    table(cloud.state, 'healthmonitors').delete(first('healthmonitors').id);
     await apply(BASE);
-    expect(counts()).toEqual([1, 1, 1, 2, 1, 1]);
+    expect(counts()).toEqual([1, 1, 1, 2, 0, 1]);
     expect((await plan(EMPTY)).join()).toContain('network shop/lan cannot be removed: load balancer web');
   });
 

@@ -150,7 +150,7 @@ describe('what is not there', () => {
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toEqual([]);
     expect(report.skipped).toEqual(
-      NOT_FAKED.toSpliced(1, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }),
+      NOT_FAKED.toSpliced(2, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }),
     );
     expect(report.steps.find(({ name }) => name === 'between-instances')?.detail).toContain('both on cmp1');
   });
