@@ -113,7 +113,8 @@ export function keptIdentity(wish: IdentityWish, keeper?: SecretReader): Identit
     secrets: new Map([
       ...placeholders.secrets,
       ...contributionsOf('secret', cluster, deployed).flatMap(({ name }) =>
- keeper?.has(name) === true ? [[name, keeper.get(name)] as const] : []),
+        keeper?.has(name) === true ? [[name, keeper.get(name)] as const] : [],
+      ),
       ...(keeper === undefined ? [] : keptAuthorities(wish, keeper)),
       ...rings,
       ...broughtSecrets(wish),

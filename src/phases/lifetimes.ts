@@ -45,7 +45,10 @@ export function lifetimes({ input, deployed, secrets }: Known): readonly Lifetim
   });
   const endOf = (certificate: string): number => leafFacts(certificate).notAfter;
   const ofAuthorities = (part: 'certificate' | 'client'): readonly string[] =>
-    authoritiesOf(deployed).map((each) => authoritySecrets(each)[part]).filter((name) => secrets.has(name)).map((name) => secrets.get(name));
+    authoritiesOf(deployed)
+      .map((each) => authoritySecrets(each)[part])
+      .filter((name) => secrets.has(name))
+      .map((name) => secrets.get(name));
   const issued = [...keptCertificates(deployment, secrets), ...ofAuthorities('client')].map(endOf);
   const keys = ringsDue(deployment, secrets);
   return [

@@ -22,7 +22,9 @@ export function placeholderIdentity(cluster: Cluster, deployed: readonly Deploye
         ] as const,
     ),
   );
-  const authorities = authoritiesOf(deployed).flatMap(secretsOfAuthority).map((name) => [name, name.endsWith('/certificate') ? `${name}\n` : `secret:${name}\n`] as const);
+  const authorities = authoritiesOf(deployed)
+    .flatMap(secretsOfAuthority)
+    .map((name) => [name, name.endsWith('/certificate') ? `${name}\n` : `secret:${name}\n`] as const);
   return { secrets: new Map([...secrets, ...authorities]), certificates: new Map(certificates), caCertificate: 'CA\n' };
 }
 

@@ -60,7 +60,9 @@ export function memoryBudget(cluster: Cluster, { name, roles }: Host): MemoryBud
       .filter((service) => serviceHosts(cluster, service).includes(name))
       .map((service) => serviceMiB(cluster, name, service)),
     isMetered(cluster) && roles.includes('compute') ? CEILOMETER_COMPUTE : 0,
-    hasAmphorae(cluster) && serviceHosts(cluster, 'octavia').includes(name) ? AMPHORA.fixed + AMPHORA.perWorker * workersOf(cluster, 'octavia') : 0,
+    hasAmphorae(cluster) && serviceHosts(cluster, 'octavia').includes(name)
+      ? AMPHORA.fixed + AMPHORA.perWorker * workersOf(cluster, 'octavia')
+      : 0,
     monitorHosts(cluster).includes(name) ? CEPH_MONITOR_AND_MANAGER : 0,
     swiftStorageHosts(cluster).includes(name)
       ? SWIFT_STORAGE.fixed + SWIFT_STORAGE.perWorker * workersOf(cluster, 'swift')
