@@ -68,7 +68,9 @@ def upload(cloud: Cloud, disk_format: str, properties: Json) -> str:
     try:
         with open(path, "rb") as data:
             headers = {"Content-Type": "application/octet-stream"}
-            cloud.image.put(f"/v2/images/{image['id']}/file", data=data, headers=headers, timeout=600, log=False)
+            # A second attempt with a new token would send only the rest of the file.
+            options = {"allow_reauth": False, "timeout": 600, "log": False}
+            cloud.image.put(f"/v2/images/{image['id']}/file", data=data, headers=headers, **options)
     finally:
         os.remove(path)
     return str(image["id"])
