@@ -71,9 +71,13 @@ Wants=rsyslog.service
 StartLimitIntervalSec=0
 
 [Service]
+# The agent names its log socket by a relative path.
+WorkingDirectory=/
 Restart=always
 RestartSec=2s
 END
+  # The agent's units for HAProxy have LimitNOFILE=2600000. Debian's octavia-agent allows less, so they would never start.
+  printf 'fs.nr_open=2600000\nfs.file-max=2600000\n' | put /etc/sysctl.d/zz-amphora.conf
 }
 
 # HAProxy and the agent log to a socket that Debian's package lacks. One line per connection must not fill the disk.
