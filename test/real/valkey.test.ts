@@ -37,6 +37,7 @@ describe.skipIf(TWINS === undefined)('Valkey', { timeout: 20 * MINUTES }, () => 
 
   it('is restored from a backup', async () => {
     await healthy();
+    await on(primary, `${MEMBER} promote`);
     await write('backed-up');
     await hastack('backup', '--to', backups, '--lab', SPEC);
     await write('later');
@@ -45,6 +46,7 @@ describe.skipIf(TWINS === undefined)('Valkey', { timeout: 20 * MINUTES }, () => 
   });
 
   it('promotes no restarted replica while the primary is away', async () => {
+    await on(primary, `${MEMBER} promote`);
     await on(stale, STOP);
     await write('newest', 1);
     for (const host of [current, primary]) await on(host, STOP);
@@ -69,7 +71,6 @@ describe.skipIf(TWINS === undefined)('Valkey', { timeout: 20 * MINUTES }, () => 
 });
 
 async function write(value: string, replicas = 2): Promise<void> {
-  if (replicas === 2) await on(primary, `${MEMBER} promote`);
   const commands = `printf 'set hastack-test ${value}\\nwaitaof 1 ${replicas} 9000\\n'`;
   // A stale replica's files must be older by more than their resolution.
   expect(await on(primary, `sleep 2; ${commands} | ${MEMBER} cli --raw`)).toBe(`OK\n1\n${replicas}`);
