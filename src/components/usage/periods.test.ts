@@ -6,6 +6,7 @@ interface Look {
   readonly at: number;
   readonly vcpus?: number;
   readonly offloaded?: boolean;
+  readonly resizing?: boolean;
   readonly launched?: number;
   readonly updated?: number;
   readonly deleted?: number;
@@ -18,7 +19,7 @@ periods, since = {}, 0
 for look in looks:
     launched = look.get('launched', 1010)
     row = Row('a', Holding('p', look.get('vcpus', 1), 0, 0, 0), look.get('offloaded', False), 1000, launched,
-              look.get('updated', launched), look.get('deleted'))
+              look.get('updated', launched), look.get('deleted'), look.get('resizing', False))
     periods.update({each.began: each for each in changes(row, periods.get(max(periods, default=0)), since, look['at'])})
     since = look['at']
 projects, days = add_up(periods.values(), start, end)
@@ -39,6 +40,11 @@ describe('an instance counts', () => {
     [
       'from the update, while a resize has not launched it',
       [{ at: 1980 }, { at: 2010, vcpus: 4, updated: 2000 }],
+      13_000,
+    ],
+    [
+      'from the end of a resize that follows a rebuild at once',
+      [{ at: 1950 }, { at: 1980, vcpus: 4, launched: 1955, resizing: true }, { at: 2010, vcpus: 4, launched: 2000 }],
       13_000,
     ],
     [

@@ -45,9 +45,10 @@ RECENT = 'launched_at IS NOT NULL AND project_id IS NOT NULL AND (deleted = 0 OR
 INSTANCES = f"""SELECT uuid, project_id, vcpus, memory_mb, COALESCE(ephemeral_gb, 0) + IF(EXISTS(
       SELECT 1 FROM nova.block_device_mapping AS mapping
       WHERE mapping.instance_uuid = i.uuid AND boot_index = 0 AND destination_type = 'volume'), 0, root_gb),
-    0, vm_state = 'shelved_offloaded', {TIMES} FROM nova.instances AS i WHERE {RECENT}"""
+    0, vm_state = 'shelved_offloaded', {TIMES}, LEFT(task_state, 7) <=> 'resize_'
+    FROM nova.instances AS i WHERE {RECENT}"""
 # The target of a migration is a second row of the same volume.
-VOLUMES = f"""SELECT id, project_id, 0, 0, 0, size, 0, {TIMES} FROM cinder.volumes
+VOLUMES = f"""SELECT id, project_id, 0, 0, 0, size, 0, {TIMES}, 0 FROM cinder.volumes
     WHERE {RECENT} AND LEFT(COALESCE(migration_status, ''), 7) != 'target:'"""
 PROJECTS = """SELECT p.id, p.name, d.name,
       EXISTS(SELECT 1 FROM keystone.project_tag AS t WHERE t.project_id = p.id AND LEFT(t.name, 8) = 'hastack:')

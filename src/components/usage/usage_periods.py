@@ -27,6 +27,7 @@ class Row(NamedTuple):
     launched: int
     updated: int
     deleted: int | None
+    resizing: bool
 
 
 class Period(NamedTuple):
@@ -51,7 +52,8 @@ def changes(row: Row, latest: Period | None, since: int, now: int) -> list[Perio
         return [latest._replace(ended=at), Period(row.resource, at, max(row.deleted, at), row.holding)]
     if row.offloaded:
         return [latest._replace(ended=at)]
-    if row.holding != latest.holding:
+    # Until a resize is done, launched_at is that of an earlier operation.
+    if row.holding != latest.holding and not row.resizing:
         return [latest._replace(ended=at), Period(row.resource, at, None, row.holding)]
     return []
 
