@@ -9,6 +9,7 @@ export const DATA = '/var/lib/valkey/appendonlydir';
 /** Seconds: a member loads its data, then copies the primary's. */
 export const START_TIMEOUT = 300;
 
+export const NOT_INSTALLED = 'not installed';
 /** The last: the only survivor, which new hosts must be able to join. */
 const SERVING = ['primary', 'replica', 'primary, but its sentinel has no majority'];
 
@@ -33,7 +34,7 @@ export function valkeyGroup(ctx: ClusterContext): MemberGroup {
 
 export function parseMember(output: string): MemberState {
   const lines = output.trim().split('\n');
-  const detail = lines.findLast((line) => line !== 'trace' && line !== '') ?? 'not installed';
+  const detail = lines.findLast((line) => line !== 'trace' && line !== '') ?? NOT_INSTALLED;
   return { trace: lines.includes('trace'), running: SERVING.includes(detail), detail };
 }
 

@@ -3,7 +3,7 @@
 import type { ClusterContext } from '../../model/component.ts';
 import type { HostView, Recovery, RecoveryOptions, RecoveryStep, RecoveryVerdict } from '../../model/recovery.ts';
 import { MEMBER, NAME, SENTINEL, SERVER } from './config.ts';
-import { START_TIMEOUT, STOP, parseMember, start } from './members.ts';
+import { NOT_INSTALLED, START_TIMEOUT, STOP, parseMember, start } from './members.ts';
 
 /** Seconds for the sentinels to find each other, and for a replica to sync. */
 const PATIENCE = 90;
@@ -54,7 +54,8 @@ export function decideValkey(
     return steps({ host: stopped.host, does: 'start Valkey and Sentinel', script });
   }
   const [newest] = holders.toSorted((a, b) => (b.written ?? 0) - (a.written ?? 0));
-  if (newest === undefined || holders.every(({ running }) => running)) return { kind: 'nothing-to-do', left };
+  const coming = read.some((each) => !each.running && !each.stopped && each.detail !== NOT_INSTALLED);
+  if (newest === undefined || !coming) return { kind: 'nothing-to-do', left };
   if (waited < PATIENCE) return { kind: 'wait', reason: left.join('; ') };
   if (read.some(({ running, detail }) => running || detail.startsWith('primary')))
     return { kind: 'nothing-to-do', left };
