@@ -92,6 +92,7 @@ function memberResources(ctx: HostContext): readonly Resource[] {
       ...closed,
       // Not in /etc/valkey, which Valkey may write: root runs it too.
       path: '/etc/hastack/valkey.env',
+      overrideAs: '/etc/hastack/valkey.env',
       format: 'env',
       tree: memberSettings(ctx),
       notifies: [sentinel],
