@@ -93,9 +93,7 @@ function configure(chroot, { cloud, dashboard }) {
   const found = JSON.parse(chroot.output(['python3', 'cloud.py', 'prepare', 'wanted.json']));
   const conf = iniText(tempestConf({ cloud, found, guestUser: values.user, dashboard }));
   writeFileSync(join(chroot.work, 'tempest.conf'), conf, { mode: 0o600 });
-  // The tests of the dashboard know no setting for the authority of its certificate.
-  const trust = cloud.cacert === undefined ? [] : ['SSL_CERT_FILE=/srv/work/ca.crt'];
-  const env = ['env', 'TEMPEST_CONFIG_DIR=/srv/work', `OS_TEST_TIMEOUT=${TEST_TIMEOUT}`, ...trust];
+  const env = ['env', 'TEMPEST_CONFIG_DIR=/srv/work', `OS_TEST_TIMEOUT=${TEST_TIMEOUT}`];
   return { services: found.services, runner: [...env, 'python3', '-Wignore', 'runner.py'] };
 }
 

@@ -10,7 +10,8 @@ const PLUGINS = ['telemetry-tempest-plugin', 'octavia-tempest-plugin'];
 const PACKAGES = ['tempest', ...PLUGINS, 'python3-openstacksdk', 'ca-certificates', 'iputils-ping', 'openssh-client'];
 const SUITE = 'trixie';
 
-// Parameters: root, work directory, then the command. The hosts file of the work directory knows the names of VIPs.
+// Parameters: root, work directory, then the command. The hosts file of the work directory knows the names of VIPs,
+// and the cloud's CA replaces the system's: the tests of the dashboard and of Gnocchi have no setting for it.
 const ENTER = `
 root=$1 work=$2
 shift 2
@@ -18,6 +19,7 @@ mount --rbind /dev "$root/dev"
 mount -t proc proc "$root/proc"
 mount --bind "$work" "$root/srv/work"
 mount --bind "$work/hosts" "$root/etc/hosts"
+[ ! -e "$work/ca.crt" ] || mount --bind "$work/ca.crt" "$root/etc/ssl/certs/ca-certificates.crt"
 exec chroot "$root" env -i HOME=/srv/work PATH=/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8 PYTHONUNBUFFERED=1 \
   sh -c 'cd /srv/work && exec "$@"' sh "$@"
 `;
