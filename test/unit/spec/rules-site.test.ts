@@ -55,6 +55,22 @@ const CASES: readonly RuleCase[] = [
     follow: [['  galera: false\n', '']],
   },
   {
+    rule: 'service-needs',
+    why: 'Gnocchi without its store',
+    edits: [['services:', 'services:\n  gnocchi: true\n  valkey: false']],
+    line: 'gnocchi: true',
+    says: /^gnocchi needs valkey/,
+    follow: [['  valkey: false\n', '']],
+  },
+  {
+    rule: 'two-databases',
+    why: 'beside Galera',
+    edits: [['services:', 'services:\n  mariadb: true']],
+    line: 'mariadb: true',
+    says: /both on/,
+    follow: [['  mariadb: true\n', '']],
+  },
+  {
     rule: 'option-without-effect',
     why: 'an NFS server without its store',
     edits: [COMPUTE, ['services:', 'services:\n  cinder: { server: "10.2.0.50:/cinder" }']],

@@ -117,14 +117,13 @@ it.each([
 
 it.each([
   ['services: { mariadb: { mode: active-active } }', PAIR, 'warning services.mariadb.mode has no effect'],
-  ['services: { mariadb: true }', CLOUD, 'warning mariadb and galera are both on'],
   [
     'availability: { tiers: { gold: { survives: [host], within: 5s } } }',
     CLOUD,
     'info No capability has the tier gold',
   ],
 ])('%s is named', async (added, base, says) => {
-  const about = /mariadb\S* has no effect|No capability has|both on/;
+  const about = /mariadb\S* has no effect|No capability has/;
   expect(await check(added, about, base)).toEqual([expect.stringContaining(says)]);
   expect(await check('', about, base)).toEqual([]);
 });
