@@ -137,7 +137,7 @@ describe.skipIf(TWINS === undefined)('telemetry', { timeout: 45 * MINUTES }, () 
       expect(before.gaps).toEqual([]);
       for (const figure of ['vcpuHours', 'memoryGiBHours', 'diskGiBHours'] as const)
         expect(Math.abs((before.project?.[figure] ?? 0) / known[figure] - 1), figure).toBeLessThan(0.01);
-      await on('tm1', 'runuser -u nova -- /usr/local/lib/hastack/nova-purge 0');
+      await on('tm1', 'setsid -w runuser -u nova -- /usr/local/lib/hastack/nova-purge 0');
       const rows = `SELECT uuid FROM nova.instances UNION SELECT uuid FROM nova.shadow_instances`;
       expect(await on('tm1', `mariadb -N -e '${rows}'`)).not.toContain(instance.id);
       await instance.removeProject();
