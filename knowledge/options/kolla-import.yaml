@@ -85,7 +85,7 @@ rows:
         '.*',
         'not imported; a VIP needs HAProxy and an IP address that no host has',
       ]
-    - ['octavia_(provider_drivers|amp_.*|network_.*|loadbalancer_topology)', '.*', 'for amphorae, set services.octavia.amphora']
+    - ['octavia_(provider_drivers|amp_.*|network_.*|loadbalancer_topology)', '.*', 'this version deploys only the OVN provider']
     - [migration_interface, '.*', 'live migration uses the internal network (uses.internal)']
     - [keepalived_virtual_router_id, '.*', 'each VIP gets a derived VRRP id; vips.NAME.routerId sets another']
     - [neutron_plugin_agent, '.*', 'not imported; the spec uses OVN']

@@ -122,11 +122,11 @@ export function waitsForStore(spec: ClusterSpec, preset: Preset, name: ServiceNa
   return ceph === undefined ? !servicesOf(preset).includes('ceph') : ceph === false;
 }
 
-/** Without OVN, Octavia is left out until the spec has amphorae. */
+/** Without OVN, Octavia is left out. */
 export function lacksProvider(spec: ClusterSpec, preset: Preset, name: ServiceName): boolean {
   if (name !== 'octavia' || (own(spec.services, name) ?? false) === false) return false;
   const { backend } = { ...own(preset.options, 'neutron'), ...optionsOf(spec, 'neutron') };
-  return backend === 'ovs' && (optionsOf(spec, name)['amphora'] ?? false) === false;
+  return backend === 'ovs';
 }
 
 /** Swift is left out until the spec names its disks. */

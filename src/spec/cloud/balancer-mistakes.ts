@@ -26,7 +26,6 @@ interface Place {
 }
 
 const ADD_OCTAVIA = 'Write services: { octavia: true }, or remove this.';
-const USE_AMPHORA = 'Write provider: amphora on the load balancer';
 
 export function balancerMistakes(spec: CloudSpec, all: readonly CloudSpec[], services: Services): readonly Hit[] {
   const shared = Object.fromEntries(all.flatMap(({ networks }) => entriesOf(networks)));
@@ -62,8 +61,8 @@ function serviceRules({ provider = 'ovn' }: BalancerSpec, services: Services): r
   if (octavia === undefined) return [[true, [], 'A load balancer needs Octavia.', ADD_OCTAVIA]];
   const [amphora, backend] = [own(octavia, 'amphora') ?? false, own(own(services, 'neutron'), 'backend')];
   return [
-    [provider === 'amphora' && amphora === false, ['provider'], 'The amphora provider is not enabled.', 'Set services.octavia.amphora, or use provider: ovn.'],
-    [provider === 'ovn' && backend === 'ovs', ['provider'], "The OVN provider needs Neutron's backend ovn.", `${USE_AMPHORA}.`],
+    [provider === 'amphora' && amphora === false, ['provider'], 'This version does not deploy the amphora provider.', 'Use provider: ovn.'],
+    [provider === 'ovn' && backend === 'ovs', ['provider'], "The OVN provider needs Neutron's backend ovn.", 'Remove the load balancer.'],
   ]; // prettier-ignore
 }
 
@@ -128,12 +127,12 @@ function listenerMistakes(place: Place, listener: ListenerSpec, index: number): 
 
 function ovnRules({ protocol = 'tcp', algorithm, persistence, proxyProtocol, monitor }: ListenerSpec): readonly Rule[] {
   return [
-    [protocol.startsWith('http'), ['protocol'], `The OVN provider has no ${protocol.toUpperCase()} listeners.`, `${USE_AMPHORA}, or use protocol: tcp, which also carries HTTP and TLS.`],
-    [proxyProtocol !== undefined, ['proxyProtocol'], 'The OVN provider does not support the PROXY protocol.', `${USE_AMPHORA}, or remove the key: with OVN, members see the client's address anyway.`],
-    [(algorithm ?? 'source-ip-port') !== 'source-ip-port', ['algorithm'], `The OVN provider has only the algorithm source-ip-port, not ${algorithm}.`, `${USE_AMPHORA}, or remove the key.`],
+    [protocol.startsWith('http'), ['protocol'], `The OVN provider has no ${protocol.toUpperCase()} listeners.`, 'Use protocol: tcp, which also carries HTTP and TLS.'],
+    [proxyProtocol !== undefined, ['proxyProtocol'], 'The OVN provider does not support the PROXY protocol.', "Remove the key: with OVN, members see the client's address anyway."],
+    [(algorithm ?? 'source-ip-port') !== 'source-ip-port', ['algorithm'], `The OVN provider has only the algorithm source-ip-port, not ${algorithm}.`, 'Remove the key.'],
     // It accepts SOURCE_IP, but sets OVN's affinity_timeout only from persistence_timeout, which the API refuses for TCP.
-    [persistence !== undefined, ['persistence'], 'Session persistence is not supported with the OVN provider, which would not keep clients on their member.', `${USE_AMPHORA}, or remove the key.`],
-    [hasPath(monitor), ['monitor', 'path'], 'The OVN provider has no HTTP health monitors.', `${USE_AMPHORA}, or remove path to check only that the port is open.`],
+    [persistence !== undefined, ['persistence'], 'Session persistence is not supported with the OVN provider, which would not keep clients on their member.', 'Remove the key.'],
+    [hasPath(monitor), ['monitor', 'path'], 'The OVN provider has no HTTP health monitors.', 'Remove path to check only that the port is open.'],
   ]; // prettier-ignore
 }
 
@@ -172,7 +171,7 @@ function memberRules({ provider, address }: BalancerSpec, members: readonly stri
     [all.indexOf(member) < index, [], `${member} is listed twice.`, 'Remove one.'],
     [!isAddress && /:\d+$/.test(member), [], `${member} is neither an instance nor an address.`, 'Write the port as memberPort, beside members.'],
     [!isAddress && /^[\d./]+$/.test(member) && member.includes('.'), [], `${member} is not an IP address.`, 'Write one address, such as 192.168.10.11.'],
-    [provider !== 'amphora' && otherFamily, [], 'With the OVN provider, members must have the IP version of the VIP.', `${USE_AMPHORA}, or set its address to one of the same version.`],
+    [provider !== 'amphora' && otherFamily, [], 'With the OVN provider, members must have the IP version of the VIP.', 'Set its address to one of the same version.'],
   ]; // prettier-ignore
 }
 
@@ -188,6 +187,6 @@ function memberWarnings({ balancer, project, shared }: Place, member: string): r
   if (balancer.provider === 'amphora' || cidrs.some((cidr) => cidr === undefined || contains(cidr, member))) return [];
   return warning(
     `${member} is on no subnet of this project in the spec, and the OVN provider needs its subnet.`,
-    `${USE_AMPHORA}, or use an address from ${[...new Set(cidrs)].join(' or ')}.`,
+    `Use an address from ${[...new Set(cidrs)].join(' or ')}.`,
   );
 }

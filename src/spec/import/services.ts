@@ -50,11 +50,11 @@ export function neutronEntries(hosts: readonly FoundHost[], agent: Said | undefi
   ];
 }
 
-/** With Open vSwitch agents, `check` then says that it needs amphorae. */
+/** With Open vSwitch agents, `check` then says that it is left out. */
 export function octaviaEntry(from: string): Said {
   return {
     value: 'octavia: true',
-    from: `${from}; OVN provider, for TCP and UDP; HTTP rules and PROXY need octavia.amphora`,
+    from: `${from}; only the OVN provider, without HTTP rules or PROXY`,
   };
 }
 

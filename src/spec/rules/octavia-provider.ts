@@ -1,4 +1,4 @@
-// Octavia's default provider needs OVN.
+// Octavia's only provider needs OVN.
 import { lacksProvider } from '../resolve-services.ts';
 import { specRule } from './rule.ts';
 
@@ -15,7 +15,7 @@ export default specRule({
             path: ['services', 'octavia'],
             on: 'key',
             message: "Octavia's OVN provider does not work with Neutron's backend ovs.",
-            remediation: 'Set services.octavia.amphora (docs/guide/load-balancers.md), or write octavia: false.',
+            remediation: 'Write octavia: false. This version deploys no other provider.',
           },
         ]
       : [],
