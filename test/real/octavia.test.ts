@@ -82,7 +82,7 @@ describe.skipIf(TWINS === undefined)('Octavia with OVN', { timeout: 30 * MINUTES
     await soon('both answer again', bothAnswer);
   });
 
-  it('ends the PENDING state in which the provider leaves a listener after a change of its monitor', async () => {
+  it('leaves a listener neither PENDING nor in ERROR after a change of its monitor', async () => {
     const { healthmonitor_id: monitor } = await client.json('loadbalancer pool show balancer');
     await client.run(`loadbalancer healthmonitor set --wait --delay 3 ${String(monitor)}`);
     await shows('loadbalancer listener show balancer', { provisioning_status: 'ACTIVE' }, 5 * MINUTES);
