@@ -4,7 +4,6 @@ import type { Cluster, ServiceOptions } from '../../model/cluster.ts';
 import { hostsWithRole } from '../../model/cluster.ts';
 import type { FailureRule, Interruption, PlacedRule, Term } from '../../model/failure.ts';
 import { atLeast } from '../../model/failure.ts';
-import { seconds } from '../../model/seconds.ts';
 
 export interface RuleContext {
   readonly cluster: Cluster;
@@ -32,26 +31,6 @@ export function api(ctx: RuleContext, named: Named, rule: Partial<FailureRule>):
     uses: ['internal'],
     vip: textOption(ctx, 'vip') ?? 'public',
     interruption: { 'process-killed': { terms: [] }, ...ctx.silentServer },
-    ...rule,
-  });
-}
-
-/** Daemons that take their work from queues: a living one takes what a dead one left. */
-export function worker(ctx: RuleContext, named: Named, rule: Partial<FailureRule>): PlacedRule {
-  const gone = interruption({
-    name: 'calls to the dead worker time out and are sent again',
-    seconds: seconds(0, 5, 60),
-    source: 'oslo.messaging rpc_response_timeout',
-  });
-  const requeued = interruption({
-    name: 'its connection closes and what it had not acknowledged goes to another worker',
-    seconds: seconds(0, 1, 60),
-    source: 'AMQP; a call that was being worked on times out',
-  });
-  return placed(ctx, named, {
-    needs: atLeast(1),
-    uses: ['internal'],
-    interruption: { 'process-killed': requeued, 'process-frozen': gone, 'host-power': gone },
     ...rule,
   });
 }
