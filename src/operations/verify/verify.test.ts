@@ -27,6 +27,7 @@ async function cloudWith(options: FakeCloudOptions = {}): Promise<FakeCloud> {
 
 /** The fake cloud has no portal and no telemetry: desktop-edge.test.ts and telemetry.test.ts of test/real take these steps. */
 const NOT_FAKED = [
+  { name: 'load-balancer', reason: 'octavia is not deployed' },
   { name: 'desktop', reason: 'desktops is not deployed' },
   { name: 'measure', reason: 'ceilometer is not deployed' },
   { name: 'alarm', reason: 'aodh is not deployed' },
@@ -149,7 +150,7 @@ describe('what is not there', () => {
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toEqual([]);
     expect(report.skipped).toEqual(
-      NOT_FAKED.toSpliced(1, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }),
+      NOT_FAKED.toSpliced(2, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }),
     );
     expect(report.steps.find(({ name }) => name === 'between-instances')?.detail).toContain('both on cmp1');
   });

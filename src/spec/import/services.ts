@@ -50,6 +50,14 @@ export function neutronEntries(hosts: readonly FoundHost[], agent: Said | undefi
   ];
 }
 
+/** With Open vSwitch agents, `check` then says that it is left out. */
+export function octaviaEntry(from: string): Said {
+  return {
+    value: 'octavia: true',
+    from: `${from}; only the OVN provider, without HTTP rules or PROXY`,
+  };
+}
+
 export function lvmEntry(group: Said | undefined, from: string): Said {
   return {
     value: `store: lvm, volumeGroup: ${JSON.stringify(group?.value ?? 'cinder-volumes')}`,
