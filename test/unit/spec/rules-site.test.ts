@@ -63,6 +63,14 @@ const CASES: readonly RuleCase[] = [
     follow: [['  valkey: false\n', '']],
   },
   {
+    rule: 'octavia-provider',
+    why: 'ML2/OVS',
+    edits: [COMPUTE, ['services:', 'services:\n  neutron: { backend: ovs }\n  octavia: true']],
+    line: 'octavia: true',
+    says: /OVN provider does not work/,
+    follow: [['octavia: true', 'octavia: false']],
+  },
+  {
     rule: 'two-databases',
     why: 'beside Galera',
     edits: [['services:', 'services:\n  mariadb: true']],
