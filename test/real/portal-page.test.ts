@@ -158,7 +158,8 @@ describe.skipIf(!hasChromium || !existsSync(NOVNC))('the desktop portal', () => 
     await anna.sees('This cannot be undone.');
     await expectReadable(anna, 'reset');
     await anna.page.keyboard.press('Enter');
-    await anna.page.getByRole('dialog').waitFor({ state: 'detached' });
+    // Not by role: a closed dialog has none, but the page forgets its question only at the close event.
+    await anna.page.locator('dialog').waitFor({ state: 'detached' });
     expect(world.cloud.actions).toEqual([]);
     await anna.page.keyboard.press('Enter');
     await anna.confirm('Erase and reset');
