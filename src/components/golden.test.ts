@@ -55,6 +55,10 @@ const TELEMETRY = cloudCluster({
 
 const OCTAVIA = cloudCluster({ services: { ...cloudCluster().services, octavia: {} } });
 
+const AMPHORA = cloudCluster({
+  services: { ...cloudCluster().services, etcd: {}, octavia: { hosts: CONTROLLERS, amphora: true } },
+});
+
 const CASES = [
   { name: 'ctl1', host: 'ctl1', folder: '', cluster: identity, wanted: () => true },
   // What a cloud has beyond an identity service, and what its endpoints make of the balancer.
@@ -68,7 +72,12 @@ const CASES = [
   { name: 'ctl1 with telemetry', host: 'ctl1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
   { name: 'cmp1 with telemetry', host: 'cmp1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
   { name: 'ctl2 with Octavia', host: 'ctl2', folder: '', cluster: OCTAVIA, wanted: ofOctavia },
+  { name: 'ctl1 with amphorae', host: 'ctl1', folder: 'amphora/', cluster: AMPHORA, wanted: ofAmphora },
 ];
+
+function ofAmphora(component: string, path: string): boolean {
+  return path.endsWith('/octavia.conf') || (component === 'amphora' && /^\/etc\/(?!hastack\/tls)/.test(path));
+}
 
 function ofOctavia(component: string, path: string): boolean {
   return component === 'octavia' && path.startsWith('/etc/');

@@ -1,5 +1,6 @@
 // The contract of a component: everything about a service in one place, as data.
 // Components never import each other: they contribute (databases, endpoints, ...) and providers read contributions.
+import type { AuthorityContribution } from './authority.ts';
 import type { Backup } from './backup.ts';
 import type { CephClient } from './ceph.ts';
 import type { Cluster, Host, NetworkUse, Role } from './cluster.ts';
@@ -327,6 +328,7 @@ export interface Component {
   readonly certificates?:
     | readonly CertificateContribution[]
     | ((cluster: Cluster) => readonly CertificateContribution[]);
+  readonly authorities?: readonly AuthorityContribution[];
   readonly caches?: readonly CacheContribution[];
   readonly cephUsers?: readonly CephUserContribution[] | ((cluster: Cluster) => readonly CephUserContribution[]);
   readonly brokers?: readonly BrokerContribution[];

@@ -11,20 +11,17 @@ import { LDAP_SECRET } from '../model/ldap.ts';
 import { formatRing } from '../lib/key-ring.ts';
 import { leafFacts } from '../lib/certificate-facts.ts';
 import type { LeafRequest, PemPair } from '../lib/x509.ts';
+import { ensureAuthorities, keptAuthorities } from './authorities.ts';
 import { hasBoard, keptAccess } from './bmc-access.ts';
 import { contributionsOf } from './context.ts';
 import type { Deployed, Identity } from './context.ts';
 import { ensureRings, wantedRing } from './key-rings.ts';
 import { placeholderIdentity } from './placeholder-identity.ts';
 import { vipsWithOwnCertificate } from './public-certificate.ts';
+import { RENEW_CA_DAYS, RENEW_DAYS, isDue } from './renewal.ts';
 
 export const CA_CERTIFICATE = 'ca/certificate';
 export const CA_KEY = 'ca/key';
-const DAY_MS = 86_400_000;
-/** A certificate with less time left than this is due. */
-export const RENEW_DAYS = 90;
-/** As the CA's: three years, so that it outlives whatever it signs, and services that were never restarted since. */
-export const RENEW_CA_DAYS = 1095;
 
 /** What is made anew though it still serves. */
 export type Renewal = 'none' | 'due' | 'all';
@@ -87,7 +84,7 @@ export async function ensureIdentity(input: IdentityInput): Promise<Identity> {
   const secrets = new Map([...wanted.map(({ name }) => [name, keeper.get(name)] as const), ...brought]);
   const ca = await ensureCa(input);
   return {
-    secrets,
+    secrets: new Map([...secrets, ...(await ensureAuthorities(input))]),
     certificates: await ensureCertificates(input, ca),
     caCertificate: ca.certificate,
     boards: boardPasswords(input, keeper),
@@ -101,7 +98,6 @@ export async function ensureIdentity(input: IdentityInput): Promise<Identity> {
 export function keptIdentity(wish: IdentityWish, keeper?: SecretReader): Identity {
   const { cluster, deployed } = wish;
   const placeholders = placeholderIdentity(cluster, deployed);
-  const kept = (name: string): string | undefined => (keeper?.has(name) === true ? keeper.get(name) : undefined);
   const rings = contributionsOf('secret', cluster, deployed).flatMap((secret) => {
     const fresh = (): string => `secret:${secret.name}`;
     const ring = keeper === undefined ? undefined : wantedRing(wish, keeper, { secret, fresh });
@@ -115,7 +111,11 @@ export function keptIdentity(wish: IdentityWish, keeper?: SecretReader): Identit
   );
   return {
     secrets: new Map([
-      ...[...placeholders.secrets].map(([name, placeholder]) => [name, kept(name) ?? placeholder] as const),
+      ...placeholders.secrets,
+      ...contributionsOf('secret', cluster, deployed).flatMap(({ name }) =>
+        keeper?.has(name) === true ? [[name, keeper.get(name)] as const] : [],
+      ),
+      ...(keeper === undefined ? [] : keptAuthorities(wish, keeper)),
       ...rings,
       ...broughtSecrets(wish),
     ]),
@@ -214,10 +214,6 @@ function goodCa({ clock, renew }: IdentityWish, keeper: SecretReader | undefined
   return due ? undefined : certificate;
 }
 
-function isDue(certificate: string, days: number, clock: IdentityWish['clock']): boolean {
-  return leafFacts(certificate).notAfter - clock.now() <= days * DAY_MS;
-}
-
 async function ensureCertificates(input: IdentityInput, ca: PemPair): Promise<Identity['certificates']> {
   const result = new Map<string, PemPair>();
   for (const wanted of contributionsOf('certificate', input.cluster, input.deployed)) {
@@ -281,7 +277,7 @@ function leafRequest(cluster: Cluster, { wanted, host }: Leaf): LeafRequest {
 
 function isGood(pair: PemPair, request: LeafRequest, { cluster, clock, renew }: IdentityWish): boolean {
   const facts = leafFacts(pair.certificate);
-  const due = facts.notAfter - clock.now() <= RENEW_DAYS * DAY_MS;
+  const due = isDue(pair.certificate, RENEW_DAYS, clock);
   return (
     renew.certificates !== 'all' &&
     !(renew.certificates === 'due' && due) &&

@@ -1,9 +1,12 @@
 // Until when certificates, their CA and the keys of tokens last, as the operator's state knows it, and what to do about
 // those that end soon. Pure.
 import { leafFacts } from '../lib/certificate-facts.ts';
+import { authoritySecrets } from '../model/authority.ts';
+import { authoritiesOf } from './authorities.ts';
 import type { IdentityWish, SecretReader } from './identity.ts';
-import { CA_CERTIFICATE, RENEW_CA_DAYS, RENEW_DAYS, keptCertificates } from './identity.ts';
+import { CA_CERTIFICATE, keptCertificates } from './identity.ts';
 import { ringsDue } from './key-rings.ts';
+import { RENEW_CA_DAYS, RENEW_DAYS } from './renewal.ts';
 
 const DAY_MS = 86_400_000;
 export interface Lifetime {
@@ -41,11 +44,16 @@ export function lifetimes({ input, deployed, secrets }: Known): readonly Lifetim
     remedy: name === 'public-certificate' ? OWN : APPLY,
   });
   const endOf = (certificate: string): number => leafFacts(certificate).notAfter;
-  const issued = keptCertificates(deployment, secrets).map(endOf);
+  const ofAuthorities = (part: 'certificate' | 'client'): readonly string[] =>
+    authoritiesOf(deployed)
+      .map((each) => authoritySecrets(each)[part])
+      .filter((name) => secrets.has(name))
+      .map((name) => secrets.get(name));
+  const issued = [...keptCertificates(deployment, secrets), ...ofAuthorities('client')].map(endOf);
   const keys = ringsDue(deployment, secrets);
   return [
     ...(issued.length === 0 ? [] : [lasting('certificates', Math.min(...issued))]),
-    lasting('ca', endOf(secrets.get(CA_CERTIFICATE))),
+    lasting('ca', Math.min(...[secrets.get(CA_CERTIFICATE), ...ofAuthorities('certificate')].map(endOf))),
     ...(own === undefined ? [] : [lasting('public-certificate', endOf(own.certificate))]),
     ...(keys === undefined ? [] : [keys === 'unknown' ? UNKNOWN_KEYS : lasting('token-keys', keys)]),
   ];

@@ -2,8 +2,10 @@
 // in every run. For looking at what would be written, and for tests; never for a host.
 import { sha256Hex } from '../lib/hash.ts';
 import { formatRing, newRing } from '../lib/key-ring.ts';
+import { secretsOfAuthority } from '../model/authority.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { SecretContribution } from '../model/component.ts';
+import { authoritiesOf } from './authorities.ts';
 import { contributionsOf } from './context.ts';
 import type { Deployed, Identity } from './context.ts';
 
@@ -20,7 +22,10 @@ export function placeholderIdentity(cluster: Cluster, deployed: readonly Deploye
         ] as const,
     ),
   );
-  return { secrets: new Map(secrets), certificates: new Map(certificates), caCertificate: 'CA\n' };
+  const authorities = authoritiesOf(deployed)
+    .flatMap(secretsOfAuthority)
+    .map((name) => [name, name.endsWith('/certificate') ? `${name}\n` : `secret:${name}\n`] as const);
+  return { secrets: new Map([...secrets, ...authorities]), certificates: new Map(certificates), caCertificate: 'CA\n' };
 }
 
 function placeholder({ name, kind }: SecretContribution): string {

@@ -84,6 +84,8 @@ function wantedServices(spec: ClusterSpec, preset: Preset): readonly ServiceName
     ...servicesOf(preset),
     ...(needsPacemaker(spec, preset) ? ['pacemaker'] : []),
     ...((own(spec.services, 'monitoring') ?? false) === false ? [] : ['exporters']),
+    // For Octavia's jobboard.
+    ...((optionsOf(spec, 'octavia')['amphora'] ?? false) === false ? [] : ['etcd']),
   ]);
   // Galera takes the place of the one database of a pair.
   if ((own(spec.services, 'galera') ?? false) !== false) inPreset.delete('mariadb');

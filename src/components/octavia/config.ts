@@ -5,6 +5,7 @@ import type { Cluster } from '../../model/cluster.ts';
 import type { EndpointContribution, HostContext } from '../../model/component.ts';
 import { OCTAVIA_USER } from '../../model/load-balancing.ts';
 import { PURGE_AFTER_DAYS } from '../../spec/services/shared.ts';
+import { amphoraProvider } from '../amphora/provider.ts';
 import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection } from '../oslo/identity.ts';
@@ -23,7 +24,7 @@ export const HOUSEKEEPING = 'octavia-housekeeping';
 const THREADS = 8;
 
 /** The first one that a cluster has is its default. */
-const PROVIDERS: readonly Provider[] = [ovnProvider];
+const PROVIDERS: readonly Provider[] = [ovnProvider, amphoraProvider];
 
 export function providersOf(cluster: Cluster): readonly Provider[] {
   return PROVIDERS.filter(({ when }) => when(cluster));

@@ -1,4 +1,4 @@
-"""Ends changes of OVN load balancers that nobody is working on, and counts failed load balancers for Prometheus.
+"""Ends changes of load balancers that nobody is working on, and counts failed load balancers for Prometheus.
 
 Usage: watchdog.py OCTAVIA_CONF SECONDS METRICS_FILE
 
@@ -6,6 +6,9 @@ The OVN provider queues a change in the memory of one API process. If that proce
 PENDING, and Octavia refuses to change or delete it. After SECONDS this program records the failure as the provider
 would: the object that was being changed goes to ERROR, and its parents back to ACTIVE. It changes only
 provisioning_status, and nothing in OVN. Every Octavia host runs it; row locks keep them apart.
+
+Jobs of the amphora provider outlive their worker, except those that it has received and not yet posted to the jobboard,
+or that TaskFlow discards because the database is down when they begin. They get AMPHORA_SECONDS.
 """
 from __future__ import annotations
 
@@ -30,6 +33,8 @@ TABLES = {
 }
 # Longer than Octavia's own time-outs for building an amphora.
 HOPELESS = 1800
+# A job may also wait for a free worker.
+AMPHORA_SECONDS = 2 * HOPELESS
 
 
 def connect(conf: str) -> Any:
@@ -56,9 +61,11 @@ def outcome(table: str, status: str, deepest: int | None) -> str:
 
 def release(cursor: Any, balancer: str, seconds: int) -> None:
     # The API takes the same lock before any change.
-    if not cursor.execute("SELECT 1 FROM load_balancer WHERE id = %s AND provider = 'ovn' "
+    if not cursor.execute("SELECT provider FROM load_balancer WHERE id = %s AND provider IN ('ovn', 'amphora') "
                           "AND provisioning_status != 'DELETED' FOR UPDATE", [balancer]):
         return
+    if cursor.fetchone()[0] == 'amphora':
+        seconds = AMPHORA_SECONDS
     rows = []
     for table, (_, owner) in TABLES.items():
         cursor.execute(f'SELECT id, provisioning_status, {AGE} FROM {table} WHERE {PENDING} AND {owner} = %s',

@@ -1,6 +1,7 @@
 // The memory that the services of a host need under load. The figures are estimates, rounded up from processes on twins, except where an
 // option sets them (buffer pool, memcached, osd_memory_target). docs/guide/sizing.md explains them.
 // Source for Ceph: https://docs.ceph.com/en/reef/start/hardware-recommendations/#ram
+import { hasAmphorae } from '../../model/amphora.ts';
 import { serviceHosts } from '../../model/cluster.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import { bufferPoolMiB, memcachedMiB } from '../../model/host-memory.ts';
@@ -41,6 +42,8 @@ const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWo
 };
 /** Swift's storage servers and their daemons. */
 const SWIFT_STORAGE = { fixed: 768, perWorker: 192 };
+/** Octavia's workers and health manager. */
+const AMPHORA = { fixed: 512, perWorker: 256 };
 /** Valkey forks to rewrite its log and to fill a replica. */
 const VALKEY_HEADROOM = 1.5;
 const CEILOMETER_COMPUTE = 192;
@@ -57,6 +60,9 @@ export function memoryBudget(cluster: Cluster, { name, roles }: Host): MemoryBud
       .filter((service) => serviceHosts(cluster, service).includes(name))
       .map((service) => serviceMiB(cluster, name, service)),
     isMetered(cluster) && roles.includes('compute') ? CEILOMETER_COMPUTE : 0,
+    hasAmphorae(cluster) && serviceHosts(cluster, 'octavia').includes(name)
+      ? AMPHORA.fixed + AMPHORA.perWorker * workersOf(cluster, 'octavia')
+      : 0,
     monitorHosts(cluster).includes(name) ? CEPH_MONITOR_AND_MANAGER : 0,
     swiftStorageHosts(cluster).includes(name)
       ? SWIFT_STORAGE.fixed + SWIFT_STORAGE.perWorker * workersOf(cluster, 'swift')

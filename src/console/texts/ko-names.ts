@@ -39,6 +39,7 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   'ceilometer-compute': 'Ceilometer 컴퓨트 에이전트',
   aodh: 'Aodh (알람)',
   octavia: 'Octavia (로드 밸런서)',
+  amphora: 'Octavia 암포라 공급자',
   'horizon-octavia': 'Horizon 로드 밸런서 패널',
   usage: '사용량 기록기',
   certificates: '인증서',

@@ -2,6 +2,7 @@
 import acme from './acme.ts';
 import addressOutsideNetwork from './address-outside-network.ts';
 import alertsUnheard from './alerts-unheard.ts';
+import amphora from './amphora.ts';
 import bmcSystem from './bmc-system.ts';
 import cephStorage from './ceph-storage.ts';
 import certificateWithoutKey from './certificate-without-key.ts';
@@ -73,6 +74,7 @@ export const SPEC_RULES = [
   acme,
   addressOutsideNetwork,
   alertsUnheard,
+  amphora,
   bmcSystem,
   cephStorage,
   certificateWithoutKey,
@@ -145,6 +147,7 @@ export type SpecRuleFile =
   | 'acme'
   | 'address-outside-network'
   | 'alerts-unheard'
+  | 'amphora'
   | 'bmc-system'
   | 'ceph-storage'
   | 'certificate-without-key'
