@@ -85,7 +85,7 @@ function wantedServices(spec: ClusterSpec, preset: Preset): readonly ServiceName
     ...(needsPacemaker(spec, preset) ? ['pacemaker'] : []),
     ...((own(spec.services, 'monitoring') ?? false) === false ? [] : ['exporters']),
     // For Octavia's jobboard.
-    ...((optionsOf(spec, 'octavia')['amphora'] ?? false) === false ? [] : ['etcd']),
+    ...(asksForAmphorae(spec) ? ['etcd'] : []),
   ]);
   // Galera takes the place of the one database of a pair.
   if ((own(spec.services, 'galera') ?? false) !== false) inPreset.delete('mariadb');
@@ -99,9 +99,9 @@ function wantedServices(spec: ClusterSpec, preset: Preset): readonly ServiceName
   return SERVICE_NAMES.filter((name) => !isOnEveryHost(name) && isWanted(name));
 }
 
-/** Two sentinels have no majority when either is lost. */
+/** Two members have no majority when either is lost. */
 function withMajority(name: ServiceName, hosts: readonly string[]): readonly string[] {
-  return name === 'valkey' && hosts.length === 2 ? hosts.slice(0, 1) : hosts;
+  return (name === 'valkey' || name === 'etcd') && hosts.length === 2 ? hosts.slice(0, 1) : hosts;
 }
 
 /** As engine, whatever the preset has, or to notice lost compute hosts and switch them off. */
@@ -124,11 +124,15 @@ export function waitsForStore(spec: ClusterSpec, preset: Preset, name: ServiceNa
   return ceph === undefined ? !servicesOf(preset).includes('ceph') : ceph === false;
 }
 
-/** Without OVN, Octavia is left out. */
+/** With neither OVN nor amphorae, Octavia is left out. */
 export function lacksProvider(spec: ClusterSpec, preset: Preset, name: ServiceName): boolean {
   if (name !== 'octavia' || (own(spec.services, name) ?? false) === false) return false;
   const { backend } = { ...own(preset.options, 'neutron'), ...optionsOf(spec, 'neutron') };
-  return backend === 'ovs';
+  return backend === 'ovs' && !asksForAmphorae(spec);
+}
+
+function asksForAmphorae(spec: ClusterSpec): boolean {
+  return (optionsOf(spec, 'octavia')['amphora'] ?? false) !== false;
 }
 
 /** Swift is left out until the spec names its disks. */

@@ -85,7 +85,7 @@ it('needs Octavia, and the provider', () => {
   expect(told(GOOD, {})).toEqual(['A load balancer needs Octavia. | network: lan']);
   expect(told('quota: { loadBalancers: 1 }', {}).join()).toContain('needs Octavia');
   expect(told(AMPHORA, { octavia: {} })).toEqual([
-    'This version does not deploy the amphora provider. | provider: amphora',
+    'The cluster has no amphora provider. | provider: amphora',
   ]);
   expect(told(GOOD, { ...BOTH, neutron: { backend: 'ovs' } }).join()).toContain("Neutron's backend ovn");
 });

@@ -61,8 +61,8 @@ function serviceRules({ provider = 'ovn' }: BalancerSpec, services: Services): r
   if (octavia === undefined) return [[true, [], 'A load balancer needs Octavia.', ADD_OCTAVIA]];
   const [amphora, backend] = [own(octavia, 'amphora') ?? false, own(own(services, 'neutron'), 'backend')];
   return [
-    [provider === 'amphora' && amphora === false, ['provider'], 'This version does not deploy the amphora provider.', 'Use provider: ovn.'],
-    [provider === 'ovn' && backend === 'ovs', ['provider'], "The OVN provider needs Neutron's backend ovn.", 'Remove the load balancer.'],
+    [provider === 'amphora' && amphora === false, ['provider'], 'The cluster has no amphora provider.', 'Write services.octavia.amphora: true, or use provider: ovn.'],
+    [provider === 'ovn' && backend === 'ovs', ['provider'], "The OVN provider needs Neutron's backend ovn.", 'Use provider: amphora.'],
   ]; // prettier-ignore
 }
 
@@ -128,10 +128,10 @@ function listenerMistakes(place: Place, listener: ListenerSpec, index: number): 
 function ovnRules({ protocol = 'tcp', algorithm, persistence, proxyProtocol, monitor }: ListenerSpec): readonly Rule[] {
   return [
     [protocol.startsWith('http'), ['protocol'], `The OVN provider has no ${protocol.toUpperCase()} listeners.`, 'Use protocol: tcp, which also carries HTTP and TLS.'],
-    [proxyProtocol !== undefined, ['proxyProtocol'], 'The OVN provider does not support the PROXY protocol.', "Remove the key: with OVN, members see the client's address anyway."],
+    [proxyProtocol !== undefined, ['proxyProtocol'], 'The OVN provider does not support the PROXY protocol.', "Use provider: amphora, or remove the key: with OVN, members see the client's address anyway."],
     [(algorithm ?? 'source-ip-port') !== 'source-ip-port', ['algorithm'], `The OVN provider has only the algorithm source-ip-port, not ${algorithm}.`, 'Remove the key.'],
     // It accepts SOURCE_IP, but sets OVN's affinity_timeout only from persistence_timeout, which the API refuses for TCP.
-    [persistence !== undefined, ['persistence'], 'Session persistence is not supported with the OVN provider, which would not keep clients on their member.', 'Remove the key.'],
+    [persistence !== undefined, ['persistence'], 'Session persistence is not supported with the OVN provider, which would not keep clients on their member.', 'Use provider: amphora, or remove the key.'],
     [hasPath(monitor), ['monitor', 'path'], 'The OVN provider has no HTTP health monitors.', 'Remove path to check only that the port is open.'],
   ]; // prettier-ignore
 }

@@ -1,4 +1,4 @@
-// Octavia's only provider needs OVN.
+// Octavia's default provider needs OVN.
 import { lacksProvider } from '../resolve-services.ts';
 import { specRule } from './rule.ts';
 

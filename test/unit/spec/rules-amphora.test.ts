@@ -41,3 +41,13 @@ it.each([
     message: expect.stringContaining(says) as string,
   });
 });
+
+it('is the only provider with ML2/OVS', () => {
+  const { cluster } = checkSpec(GOOD.replace('heat: false', 'neutron: { backend: ovs }'), 'cluster.yaml');
+  expect(cluster?.services).toHaveProperty('octavia');
+});
+
+it('puts etcd on one of two controllers', () => {
+  const { cluster } = checkSpec(GOOD.replace('[compute]', '[control, compute]'), 'cluster.yaml');
+  expect(cluster?.services['etcd']?.['hosts']).toEqual(['ctl1']);
+});

@@ -71,6 +71,14 @@ const CASES: readonly RuleCase[] = [
     follow: [['octavia: true', 'octavia: false']],
   },
   {
+    rule: 'amphora',
+    why: 'a management network that is too small',
+    edits: [COMPUTE, ['services:', 'services:\n  octavia: { amphora: { cidr: 10.82.0.0/28 } }']],
+    line: 'cidr: 10.82.0.0/28',
+    says: /27 or larger/,
+    follow: [['10.82.0.0/28', '10.82.0.0/20']],
+  },
+  {
     rule: 'two-databases',
     why: 'beside Galera',
     edits: [['services:', 'services:\n  mariadb: true']],
