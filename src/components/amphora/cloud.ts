@@ -5,6 +5,7 @@ import api from '#programs/amphora/programs/amphora_api.py';
 import imageModule from '#programs/amphora/programs/amphora_image.py';
 import network from '#programs/amphora/programs/amphora_network.py';
 import buildImage from '#programs/amphora/programs/build-image.sh';
+import jobSchema from '#programs/amphora/programs/job_schema.py';
 import { sha256Hex } from '../../lib/hash.ts';
 import { amphoraNetwork } from '../../model/amphora.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
@@ -23,6 +24,7 @@ const FILES = {
   'amphora_image.py': imageModule,
   'amphora_network.py': network,
   'build-image.sh': buildImage,
+  'job_schema.py': jobSchema,
 };
 
 export function programs(ctx: ClusterContext): readonly Resource[] {

@@ -16,7 +16,7 @@ import { workerGroup, workerHealth } from '../oslo/worker-group.ts';
 import { timer } from '../shared/timers.ts';
 import { AUTHORITIES, authorityFiles } from './authorities.ts';
 import { cloudObjects, hostSettings, image, programs } from './cloud.ts';
-import { ID, daemons, healthManagerGroup, healthManagerHealth } from './daemons.ts';
+import { DIRECTORY, ID, daemons, healthManagerGroup, healthManagerHealth } from './daemons.ts';
 import { CLAIM_SECONDS, HEALTH_MANAGER, JOBBOARD_CERTIFICATE, JOB_DATABASE, SECRETS, WORKER } from './provider.ts';
 
 export default component({
@@ -50,7 +50,7 @@ export default component({
 
 function jobSchema(): Resource {
   const log = '/var/log/octavia/octavia-db-manage.log';
-  const command = `runuser -u ${OCTAVIA} -- octavia-db-manage --config-file=${CONF} upgrade_persistence >${log} 2>&1`;
+  const command = `runuser -u ${OCTAVIA} -- python3 -B ${DIRECTORY}/job_schema.py ${CONF} >${log} 2>&1`;
   return schema({
     name: 'octavia-jobs',
     package: 'python3-taskflow',

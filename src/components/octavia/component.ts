@@ -1,11 +1,13 @@
 // Octavia: on every control host an API behind the VIPs, the driver agent through which providers on that host report
 // status, and housekeeping.
 // Manual: https://docs.openstack.org/octavia/2025.1/admin/
+import apiProgram from '#programs/octavia/api.py';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import { OCTAVIA_USER } from '../../model/load-balancing.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
+import { file } from '../../resources/file.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import { clientGroup, clientHealth, groupedUnit } from '../oslo/daemons.ts';
@@ -17,7 +19,8 @@ import { locks } from '../oslo/sections.ts';
 import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { withOvn } from '../shared/networks.ts';
-import { API, CONF, DRIVER_AGENT, HOUSEKEEPING, NAME, apiIni, endpoint, octaviaConf, providersOf } from './config.ts';
+import { API, API_PROGRAM, CONF, DRIVER_AGENT, HOUSEKEEPING, NAME } from './config.ts';
+import { apiIni, endpoint, octaviaConf, providersOf } from './config.ts';
 import { agentGroup, agentHealth, agentRule, agentUnit } from './driver-agent.ts';
 import { CERTIFICATE } from './ovn-provider.ts';
 import { watchdog } from './watchdog.ts';
@@ -100,6 +103,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       secrets: secrets.map((name) => ctx.secret(name)),
       notifies: [...UNITS, ...providers.flatMap(({ units = [] }) => units)].map((name) => `unit:${name}`),
     }),
+    file({ path: API_PROGRAM, content: apiProgram, notifies: [`unit:${API}`] }),
     configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
     ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),
     ...groupedUnit(ctx, DRIVER_AGENT, agentUnit()),

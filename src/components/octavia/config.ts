@@ -19,6 +19,7 @@ import type { Provider } from './provider.ts';
 export const NAME = 'octavia';
 export const CONF = '/etc/octavia/octavia.conf';
 export const API = 'octavia-api';
+export const API_PROGRAM = '/usr/local/lib/hastack/octavia-api.py';
 export const DRIVER_AGENT = 'octavia-driver-agent';
 export const HOUSEKEEPING = 'octavia-housekeeping';
 const THREADS = 8;
@@ -91,7 +92,7 @@ export function apiIni(ctx: HostContext): ConfigTree {
     endpoint: endpoint.name,
     address: ctx.address('internal'),
     port: endpoint.port,
-    wsgiFile: '/usr/bin/octavia-wsgi',
+    wsgiFile: API_PROGRAM,
     modules: ['octavia.api.app'],
     processes: workersOf(ctx.cluster, NAME),
     threads: THREADS,

@@ -23,6 +23,7 @@ import pymysql
 PENDING = "provisioning_status IN ('PENDING_CREATE', 'PENDING_UPDATE', 'PENDING_DELETE')"
 AGE = 'TIMESTAMPDIFF(SECOND, COALESCE(updated_at, created_at), UTC_TIMESTAMP())'
 OF_POOL = '(SELECT load_balancer_id FROM pool WHERE pool.id = pool_id)'
+OF_LISTENER = '(SELECT load_balancer_id FROM listener WHERE listener.id = listener_id)'
 # Table: its depth below the load balancer, and the load balancer's id.
 TABLES = {
     'load_balancer': (0, 'id'),
@@ -30,6 +31,8 @@ TABLES = {
     'pool': (2, 'load_balancer_id'),
     'member': (3, OF_POOL),
     'health_monitor': (3, OF_POOL),
+    'l7policy': (2, OF_LISTENER),
+    'l7rule': (3, f'(SELECT {OF_LISTENER} FROM l7policy WHERE l7policy.id = l7policy_id)'),
 }
 # Longer than Octavia's own time-outs for building an amphora.
 HOPELESS = 1800
@@ -53,10 +56,12 @@ def pending_balancers(cursor: Any) -> list[str]:
     return [balancer for balancer, in cursor.fetchall()]
 
 
-def outcome(table: str, status: str, deepest: int | None) -> str:
+def outcome(table: str, status: str, deepest: int | None, provider: str) -> str:
     depth = TABLES[table][0]
-    # A load balancer in ERROR can only be deleted, so one that was serving must not end there.
-    return 'ACTIVE' if status == 'PENDING_UPDATE' and (depth != deepest or depth == 0) else 'ERROR'
+    # An OVN load balancer in ERROR can only be deleted, so one that was serving must not end there. With amphorae
+    # the lost job may have been a failover, which the operator must repeat.
+    spared = depth != deepest or (depth == 0 and provider == 'ovn')
+    return 'ACTIVE' if status == 'PENDING_UPDATE' and spared else 'ERROR'
 
 
 def release(cursor: Any, balancer: str, seconds: int) -> None:
@@ -64,7 +69,8 @@ def release(cursor: Any, balancer: str, seconds: int) -> None:
     if not cursor.execute("SELECT provider FROM load_balancer WHERE id = %s AND provider IN ('ovn', 'amphora') "
                           "AND provisioning_status != 'DELETED' FOR UPDATE", [balancer]):
         return
-    if cursor.fetchone()[0] == 'amphora':
+    provider, = cursor.fetchone()
+    if provider == 'amphora':
         seconds = AMPHORA_SECONDS
     rows = []
     for table, (_, owner) in TABLES.items():
@@ -78,7 +84,7 @@ def release(cursor: Any, balancer: str, seconds: int) -> None:
     # to report the listeners.
     deepest = max(depths) if 0 in depths else None
     for table, row, status, age in rows:
-        result = outcome(table, status, deepest)
+        result = outcome(table, status, deepest, provider)
         cursor.execute(f'UPDATE {table} SET provisioning_status = %s, updated_at = UTC_TIMESTAMP() '
                        'WHERE id = %s AND provisioning_status = %s', [result, row, status])
         print(f'load balancer {balancer}: {table} {row} was {status} for {age} s and is now {result}')
@@ -86,7 +92,8 @@ def release(cursor: Any, balancer: str, seconds: int) -> None:
 
 def write_metrics(cursor: Any, target: str) -> None:
     cursor.execute("SELECT COUNT(*) FROM load_balancer WHERE provisioning_status = 'ERROR' "
-                   f'OR ({PENDING} AND {AGE} > {HOPELESS})')
+                   f'OR ({PENDING} AND {AGE} > {HOPELESS}) '
+                   "OR id IN (SELECT load_balancer_id FROM amphora WHERE status = 'FAILOVER_STOPPED')")
     with open(f'{target}.new', 'w', encoding='utf-8') as file:
         file.write(f'hastack_octavia_failed_load_balancers {cursor.fetchone()[0]}\n')
     os.replace(f'{target}.new', target)

@@ -9,7 +9,7 @@ import sys
 
 from amphora_api import Cloud, Json, Needed, Refused
 from amphora_image import ensure_image
-from amphora_network import ensure_management
+from amphora_network import ensure_bound, ensure_management
 from keystoneauth1.exceptions import ClientException
 
 SETTINGS = "/etc/hastack/amphora.json"
@@ -52,6 +52,7 @@ def ensure_host(cloud: Cloud, settings: Json, host: str) -> None:
     addresses = {name: port["fixed_ips"][0]["ip_address"] for name, port in management.ports.items()}
     listeners = [f"{each}:{settings['heartbeatPort']}" for each in sorted(addresses.values(), key=socket.inet_aton)]
     port = management.ports[host]
+    ensure_bound(cloud, port, host)
     write(cloud, settings["linkFile"], [
         f"PORT={port['id']}",
         f"MAC={port['mac_address']}",

@@ -67,11 +67,12 @@ def admit(cloud: Cloud, group: Json, peers: Json, service: tuple[str, int | None
 
 
 def ensure_port(cloud: Cloud, host: str, network: Json, group: Json) -> Json:
-    binding = {"binding:host_id": host}
     fields = {"network_id": network["id"], "security_groups": [group["id"]], "device_owner": "Octavia:health-mgr"}
-    port = ensure(cloud, "port", f"hastack-amphora-{host}", {**fields, **binding})
-    # The host was down when the port was made. Neutron tries again on an update.
+    return ensure(cloud, "port", f"hastack-amphora-{host}", {**fields, "binding:host_id": host})
+
+
+def ensure_bound(cloud: Cloud, port: Json, host: str) -> None:
+    """Binding fails if the host is down when its port is made. Neutron tries again on an update."""
     if port["binding:vif_type"] in ("binding_failed", "unbound"):
         cloud.announce(f"bind the port of {host}")
-        cloud.network.put(f"/v2.0/ports/{port['id']}", json={"port": binding})
-    return port
+        cloud.network.put(f"/v2.0/ports/{port['id']}", json={"port": {"binding:host_id": host}})

@@ -9,7 +9,7 @@ const FAILED: Alert = {
   // Every host counts the same rows; one that has lost the database keeps an old count.
   expr: 'min(hastack_octavia_failed_load_balancers) > 0',
   lasts: '1m',
-  summary: 'load balancers of users in ERROR, or PENDING for 30 minutes: {{ $value }}',
+  summary: 'load balancers of users in ERROR, PENDING for 30 minutes or not failed over: {{ $value }}',
   users: 'Their owners cannot change them, and they may not serve.',
   remedy:
     'Find them with openstack loadbalancer list, and the cause with hastack doctor. See docs/guide/load-balancers.md.',
