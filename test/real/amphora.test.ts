@@ -4,7 +4,6 @@
 // Client and member are one program outside the cloud, so that the member sees exactly what HAProxy sends.
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,15 +11,15 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Lab } from '../../src/lab/context.ts';
 import { inLab } from '../../src/lab/namespace.ts';
 import { systemClock } from '../../src/lib/system-clock.ts';
-import { cloudLogin } from '../../src/openstack/clouds-file.ts';
 import { createPart, showLoadBalancer, untilActive, untilSettled } from '../../src/openstack/load-balancers.ts';
 import type { LoadBalancer, Octavia } from '../../src/openstack/load-balancers.ts';
-import { type Session, openSession } from '../../src/openstack/session.ts';
+import type { Session } from '../../src/openstack/session.ts';
 import { MINUTES, say } from './support/lab-tools.ts';
 import { SPEC, TWINS, hastack, healthy, on } from './support/running-twins.ts';
 import { labOf } from './support/stock-client.ts';
 import { withResidentTenant } from './support/tenant/hooks.ts';
-import { loadState, tenantFile } from './support/tenant/state.ts';
+import { loadState } from './support/tenant/state.ts';
+import { tenantSession } from './support/tenant/tenant.ts';
 import { apiOf, soon } from './support/twin-cloud.ts';
 
 /** The lab's own address on the external network. */
@@ -56,10 +55,8 @@ describe.skipIf(TWINS === undefined)('amphorae', { timeout: 40 * MINUTES }, () =
   beforeAll(async () => {
     lab = await labOf(SPEC);
     const cloud = await apiOf(lab);
-    const file = tenantFile(lab, 'clouds.yaml');
-    const { login } = cloudLogin({ file, text: await readFile(file, 'utf8') }, lab.cluster.name);
     admin = cloud.admin;
-    octavia = { session: await openSession(cloud.client, login), clock: systemClock };
+    octavia = { session: await tenantSession(lab, cloud.client), clock: systemClock };
     await healthy();
   }, 6 * MINUTES);
 

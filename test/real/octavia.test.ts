@@ -16,7 +16,7 @@ import { withResidentTenant } from './support/tenant/hooks.ts';
 import { balanceSsh, floatingIpOf } from './support/tenant/load-balancer.ts';
 import { inGuest } from './support/tenant/records.ts';
 import { RESIDENT, loadState } from './support/tenant/state.ts';
-import { tenantClient } from './support/tenant/tenant.ts';
+import { tenantClient, tenantSession } from './support/tenant/tenant.ts';
 import { apiOf, soon } from './support/twin-cloud.ts';
 
 const AGENT = 'octavia-driver-agent';
@@ -47,6 +47,24 @@ describe.skipIf(TWINS === undefined)('Octavia with OVN', { timeout: 30 * MINUTES
     const url = `https://${new URL(login.url).hostname}/`;
     const dashboard = await logInToDashboard({ ...login, client: http, url, deadlineMs: MINUTES });
     expect(await dashboard.statusOf('/project/load_balancer/')).toBe(200);
+  });
+
+  it("refuses a member in another project's subnet, also within the call that creates the load balancer", async () => {
+    const { admin, client: http } = await apiOf(lab);
+    const create = async (kind: string, fields: object) => {
+      const call = { method: 'POST', path: `/${kind}s`, body: { [kind]: fields } } as const;
+      return (await admin.request<Record<string, { id: string }>>('network', call))[kind]?.id;
+    };
+    const network = await create('network', { name: 'foreign' });
+    onTestFinished(
+      async () => void (await admin.request('network', { method: 'DELETE', path: `/networks/${network}` })),
+    );
+    const subnet = await create('subnet', { network_id: network, cidr: '192.168.99.0/24', ip_version: 4 });
+    const members = [{ address: '192.168.99.9', protocol_port: 22, subnet_id: subnet }];
+    const pools = [{ name: 'foreign', protocol: 'TCP', lb_algorithm: 'SOURCE_IP_PORT', members }];
+    const loadbalancer = { vip_subnet_id: (await loadState(lab))?.ids['subnet'], pools };
+    const call = { method: 'POST', path: '/lbaas/loadbalancers', body: { loadbalancer } } as const;
+    await expect((await tenantSession(lab, http)).request('load-balancer', call)).rejects.toThrow(`Subnet ${subnet}`);
   });
 
   it('serves from outside through the loss of a member', async () => {

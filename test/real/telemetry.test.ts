@@ -1,7 +1,7 @@
 // Telemetry on the twins `telemetry` of specs/twins.json:
 //   HASTACK_DEPLOY=telemetry npm run real -- test/real/telemetry.test.ts
 // One instance of known lifetime lives through the group `usage`, whose steps build on each other.
-import { readFile, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -12,15 +12,15 @@ import type { Lab } from '../../src/lab/context.ts';
 import { power } from '../../src/lab/power.ts';
 import type { DrillReport } from '../../src/model/drill.ts';
 import type { UsageReport } from '../../src/model/usage.ts';
-import { cloudLogin } from '../../src/openstack/clouds-file.ts';
-import { type Session, openSession } from '../../src/openstack/session.ts';
+import type { Session } from '../../src/openstack/session.ts';
 import { autoscalingStack, guideTemplate } from './support/autoscaling.ts';
 import { MINUTES, say, scratch } from './support/lab-tools.ts';
 import { type MeteredInstance, meteredInstance } from './support/metered-instance.ts';
 import { SPEC, TWINS, hastack, healthy, json } from './support/running-twins.ts';
 import { labOf } from './support/stock-client.ts';
 import { withResidentTenant } from './support/tenant/hooks.ts';
-import { RESIDENT, tenantFile } from './support/tenant/state.ts';
+import { RESIDENT } from './support/tenant/state.ts';
+import { tenantSession } from './support/tenant/tenant.ts';
 import { ROOT } from './support/test-cloud.ts';
 import { apiOf, soon } from './support/twin-cloud.ts';
 
@@ -40,9 +40,7 @@ describe.skipIf(TWINS === undefined)('telemetry', { timeout: 45 * MINUTES }, () 
   beforeAll(async () => {
     lab = await labOf(SPEC);
     cloud = await apiOf(lab);
-    const file = tenantFile(lab, 'clouds.yaml');
-    const { login } = cloudLogin({ file, text: await readFile(file, 'utf8') }, lab.cluster.name);
-    member = await openSession(cloud.client, login);
+    member = await tenantSession(lab, cloud.client);
     directory = await scratch();
     await healthy();
   }, 6 * MINUTES);

@@ -84,8 +84,6 @@ it('needs Octavia, and the provider', () => {
   expect(told(GOOD, { octavia: {} })).toEqual([]);
   expect(told(GOOD, {})).toEqual(['A load balancer needs Octavia. | network: lan']);
   expect(told('quota: { loadBalancers: 1 }', {}).join()).toContain('needs Octavia');
-  expect(told(AMPHORA, { octavia: {} })).toEqual([
-    'The cluster has no amphora provider. | provider: amphora',
-  ]);
+  expect(told(AMPHORA, { octavia: {} })).toEqual(['The cluster has no amphora provider. | provider: amphora']);
   expect(told(GOOD, { ...BOTH, neutron: { backend: 'ovs' } }).join()).toContain("Neutron's backend ovn");
 });

@@ -58,7 +58,10 @@ const loadBalancer = z
   .strictObject({
     network: objectName.describe('Network of its VIP.').meta({ title: 'a name', examples: ['lan'] }),
     address: value.address.optional().describe('Its VIP; a free IPv4 address unless given.'),
-    provider: z.enum(['ovn', 'amphora']).optional().describe('ovn unless given. amphora needs services.octavia.amphora.'),
+    provider: z
+      .enum(['ovn', 'amphora'])
+      .optional()
+      .describe('ovn unless given. amphora needs services.octavia.amphora.'),
     floatingIp: objectName
       .optional()
       .describe('External network from which it gets a floating IP.')

@@ -1,8 +1,12 @@
 // The resident tenant: an ordinary member's project with one object of every kind and guests that keep writing.
 // Tests of a whole cloud call `moveIn` first and `assertTenantIntact` last.
+import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Lab } from '../../../../src/lab/context.ts';
 import { servicesOffered } from '../../../../src/model/object-store.ts';
+import type { HttpClient } from '../../../../src/net/http.ts';
+import { cloudLogin } from '../../../../src/openstack/clouds-file.ts';
+import { type Session, openSession } from '../../../../src/openstack/session.ts';
 import { say } from '../lab-tools.ts';
 import { type Fields, type StockClient, stockClient } from '../stock-client.ts';
 import { createAccount } from './account.ts';
@@ -17,6 +21,11 @@ export interface CheckOptions {
 
 export function tenantClient(lab: Lab): StockClient {
   return stockClient(lab, tenantFile(lab, 'clouds.yaml'));
+}
+
+export async function tenantSession(lab: Lab, client: HttpClient): Promise<Session> {
+  const file = tenantFile(lab, 'clouds.yaml');
+  return openSession(client, cloudLogin({ file, text: await readFile(file, 'utf8') }, lab.cluster.name).login);
 }
 
 /** Creates the objects that were never created, except those named in `without`. It never repairs one. */
