@@ -51,22 +51,26 @@ function hostResources(ctx: HostContext): readonly Resource[] {
   ];
 }
 
-/** Before the first sample, and again for a new version or a database that lacks them. */
+/**
+ * Before the first sample, and again for a new version or a database that lacks them. The version is the comment of
+ * Gnocchi's table of resource types, so a replaced host knows it.
+ */
 function resourceTypes(): Resource {
-  const version = '/var/lib/hastack/ceilometer-schema';
-  const installed = `"$(dpkg-query -W -f '\${Version}' ceilometer-common)"`;
+  const installed = `$(dpkg-query -W -f '\${Version}' ceilometer-common)`;
+  const comment = `SELECT TABLE_COMMENT FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'gnocchi' AND TABLE_NAME = 'resource_type'`;
   const there = `mariadb -N -e "SELECT 1 FROM gnocchi.resource_type WHERE name = 'instance'" | grep -q 1`;
+  const stamp = (version: string): string => `mariadb -e "ALTER TABLE gnocchi.resource_type COMMENT '${version}'"`;
   return runOnce({
     name: 'ceilometer-resource-types',
-    unless: `[ "$(cat ${version} 2>/dev/null)" = ${installed} ] && ${there}`,
+    unless: `[ "$(mariadb -N -e "${comment}")" = "${installed}" ] && ${there}`,
     // Balancers and API processes may still be coming up.
-    script: `rm -f ${version}
+    script: `${stamp('')}
 tries=3
 until runuser -u ${NAME} -- ceilometer-upgrade --retry 3; do
   tries=$((tries - 1)); [ "$tries" -gt 0 ] || exit 1
   sleep 10
 done
-printf %s ${installed} > ${version}`,
+${stamp(installed)}`,
     timeout: 900,
   });
 }

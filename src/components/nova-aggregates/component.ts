@@ -1,6 +1,7 @@
 // Host aggregates and availability zones of the spec: groups of compute hosts that flavors, images and users can ask
 // for. A zone is an aggregate that has one. Made once for the cluster, by a control host, when all compute hosts are up.
 // Manual: https://docs.openstack.org/nova/2025.1/admin/aggregates.html, /admin/availability-zones.html
+import { sha256Hex } from '../../lib/hash.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import { file } from '../../resources/file.ts';
@@ -24,7 +25,7 @@ export default component({
       on: 'each',
       resources: ({ cluster }) => [
         file({ path: PROGRAM, content: AGGREGATES_PROGRAM, mode: '0755' }),
-        file({ path: WANTED, content: `${JSON.stringify(wantedOf(cluster), null, 2)}\n` }),
+        file({ path: WANTED, content: wantedText(cluster) }),
       ],
     },
     {
@@ -32,9 +33,8 @@ export default component({
       resources: ({ cluster }) => [
         runOnce({
           name: 'nova-aggregates',
-          // Of the wish too: a check before its file is there would judge by the last one.
-          stamp: JSON.stringify(wantedOf(cluster)),
-          unless: `timeout 40 ${PROGRAM} check`,
+          // A check before the file is written would judge by the last one.
+          unless: `sha256sum ${WANTED} | grep -q ${sha256Hex(wantedText(cluster))} && timeout 40 ${PROGRAM} check`,
           script: `${PROGRAM} apply`,
           timeout: 240,
         }),
@@ -44,6 +44,10 @@ export default component({
   // Entries in Nova's database.
   failure: () => [],
 });
+
+function wantedText(cluster: Cluster): string {
+  return `${JSON.stringify(wantedOf(cluster), null, 2)}\n`;
+}
 
 /** `services.nova.aggregates`, checked by the schema. */
 function wantedOf(cluster: Cluster): Readonly<Record<string, unknown>> | undefined {
