@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ADMIN_PROGRAM } from '../../src/components/gnocchi/config.ts';
 import { MEMBER } from '../../src/components/valkey/config.ts';
-import { STOP } from '../../src/components/valkey/members.ts';
+import { DATA, STOP } from '../../src/components/valkey/members.ts';
 import { consoleRun } from '../../src/lab/console.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import type { DrillReport } from '../../src/model/drill.ts';
@@ -43,6 +43,7 @@ describe.skipIf(TWINS === undefined)('Valkey', { timeout: 20 * MINUTES }, () => 
     await write('later');
     await hastack('restore', '--yes', '--from', backups, '--lab', SPEC);
     await expectEverywhere('backed-up');
+    for (const host of [primary, current, stale]) await on(host, `grep -rqa later ${DATA}.before-restore-*`);
   });
 
   it('promotes no restarted replica while the primary is away', async () => {

@@ -1,5 +1,6 @@
 // Valkey's data in a backup: a snapshot, preferably of a replica. A restore stops all members, makes the snapshot the
-// base of one member's append-only file, and forms the group around that member. Its earlier data stays beside.
+// base of one member's append-only file, and forms the group around that member. Every member keeps its earlier
+// data beside: while Valkey is down, any of them may have the newest.
 // Manual: https://valkey.io/topics/persistence/
 import type { Backup, RestoreTarget } from '../../model/backup.ts';
 import type { ClusterContext } from '../../model/component.ts';
@@ -14,20 +15,26 @@ const STAGED = 'valkey.rdb';
 /** Without Sentinel's state no member starts, even after a reboot, until the group is formed again. */
 const HALT = `${STOP} && rm -f ${SENTINEL_STATE} && sync`;
 
-/** Through a file, so that a torn copy is noticed here. */
+/** Through a file, so that a torn copy is noticed here. It has no name, so it goes with a killed backup too. */
 const EXPORT = `set -eu
-copy=$(mktemp /var/lib/hastack/valkey-backup.XXXXXX)
-trap 'rm -f "$copy"' EXIT
-trap 'exit 143' TERM HUP INT PIPE
-said=$(${MEMBER} cli --rdb "$copy" 2>&1 && valkey-check-rdb "$copy" 2>&1) || { echo "$said" >&2; exit 1; }
-cat "$copy"
+umask 077
+exec 3<>/var/lib/hastack/valkey-backup.$$
+rm -f /var/lib/hastack/valkey-backup.*
+said=$(${MEMBER} cli --rdb /dev/fd/3 2>&1 && valkey-check-rdb /dev/fd/3 2>&1) || { echo "$said" >&2; exit 1; }
+cat <&3
+`;
+
+const SET_ASIDE = `set -eu
+if [ -d ${DATA} ]; then mv -T ${DATA} "${DATA}.before-restore-${TIME}"; fi
+${PRUNE_KEPT}
+prune_kept ${DATA}.before-restore-
 `;
 
 export function valkeyBackup(ctx: ClusterContext): Backup {
   const hosts = ctx.members(NAME).map(({ name }) => name);
   return {
     title: "Gnocchi's measures",
-    destroys: `every measure taken since the backup (kept beside, as ${DATA}.before-restore-TIME on one member)`,
+    destroys: `every measure taken since the backup (kept beside, as ${DATA}.before-restore-TIME on each member)`,
     needsQuiet: true,
     optional: true,
     stream: {
@@ -44,6 +51,9 @@ export function valkeyBackup(ctx: ClusterContext): Backup {
           does: 'put the restored measures in place',
           script: { text: exchange(target), timeout: 600 },
         },
+        ...hosts
+          .filter((host) => host !== target.host)
+          .map((host) => ({ host, does: 'set its measures aside', script: { text: SET_ASIDE, timeout: 120 } })),
         ...formSteps(ctx, target.host),
       ],
       finish: () => [],
@@ -63,9 +73,6 @@ echo "$key" >${DATA}.restore/hastack-restored
 chown -R valkey:valkey ${DATA}.restore
 sync -f ${DATA}.restore
 if [ "$(cat ${DATA}/hastack-restored 2>/dev/null)" = "$key" ]; then rm -rf ${DATA}; fi
-if [ -d ${DATA} ]; then mv -T ${DATA} "${DATA}.before-restore-${TIME}"; fi
-mv -T ${DATA}.restore ${DATA}
-${PRUNE_KEPT}
-prune_kept ${DATA}.before-restore-
+${SET_ASIDE}mv -T ${DATA}.restore ${DATA}
 `;
 }
