@@ -91,7 +91,7 @@ export default component({
   endpoints: [endpoint],
   ports: [{ port: PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
   steps: [
-    { on: 'one', resources: (ctx) => [noStrandedImages(backendName(ctx.cluster))] },
+    { on: 'each', resources: (ctx) => [noStrandedImages(backendName(ctx.cluster))] },
     { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
     { on: 'one', resources: () => [databaseSchema()] },
     { on: 'one', resources: (ctx) => (isMirrored(ctx.cluster, NAME) ? runsWithMirror(ctx, UNIT) : []) },
