@@ -54,12 +54,11 @@ rows:
       ]
     - [enable_hacluster, 'yes', 'services.instance-ha deploys Pacemaker']
     - [enable_ceph_rgw, 'yes', 'the gateway stays with your Ceph; services.radosgw needs a Ceph that hastack deploys']
-    - [enable_swift, 'yes', 'name empty disks in services.swift.devices; rings and objects are not taken over']
     - [enable_mariabackup, 'yes', 'schedule `hastack backup` instead']
-    - ['enable_swift(_s3api)?', 'yes', 'Swift needs empty disks: name them in services.swift.devices']
+    - ['enable_swift(_s3api)?', 'yes', 'name empty disks in services.swift.devices; rings and objects are not taken over']
     - [enable_letsencrypt, 'yes', 'write tls: { acme: { acceptTerms: true } }, in place of tls.public']
     - [enable_proxysql, 'yes', 'HAProxy balances the database instead']
-    - ['enable_(etcd|redis|valkey)', 'yes', 'the spec has etcd only where Cinder needs it for locks']
+    - ['enable_(etcd|redis|valkey)', 'yes', 'etcd comes with Cinder on Ceph and with amphorae, Valkey with Gnocchi']
     - ['enable_prometheus_.*', 'yes|no', 'services.monitoring has a fixed set of components and exporters']
     - ['enable_horizon_.*', 'yes', 'the spec does not select dashboard plugins']
     - [
@@ -85,7 +84,7 @@ rows:
         '.*',
         'not imported; a VIP needs HAProxy and an IP address that no host has',
       ]
-    - ['octavia_(provider_drivers|amp_.*|network_.*|loadbalancer_topology)', '.*', 'this version deploys only the OVN provider']
+    - ['octavia_(amp_.*|network_.*|loadbalancer_topology)', '.*', 'amphorae run in pairs, with an image, flavor and network that hastack creates']
     - [migration_interface, '.*', 'live migration uses the internal network (uses.internal)']
     - [keepalived_virtual_router_id, '.*', 'each VIP gets a derived VRRP id; vips.NAME.routerId sets another']
     - [neutron_plugin_agent, '.*', 'not imported; the spec uses OVN']

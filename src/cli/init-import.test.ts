@@ -140,6 +140,19 @@ control
 network
 `;
 
+it.each([
+  ['octavia_provider_drivers: "ovn:OVN provider"', MULTINODE, undefined],
+  ['octavia_provider_drivers: "ovn:OVN provider, amphora:Amphora provider"', MULTINODE, true],
+  ['# network hosts of their own', MULTINODE.replace('[network:children]\ncontrol', '[network]\nnet1'), undefined],
+])("imports Octavia's providers with %s", async (line, hosts, amphora) => {
+  const [globals, inventory] = [file('g.yml', GLOBALS + line), file('multinode', hosts)];
+  const { out, cluster, critical } = await init('--from-kolla', globals, '--inventory', inventory);
+  expect(cluster?.services).toHaveProperty('octavia');
+  expect(cluster?.services['octavia']?.['amphora']).toBe(amphora);
+  expect(critical).not.toContain('spec.amphora');
+  expect(out.includes('amphorae are left out')).toBe(hosts !== MULTINODE);
+});
+
 it('takes over globals.yml and inventory of Kolla-Ansible, and asks for addresses that stand in neither', async () => {
   const [globals, inventory] = [file('g.yml', GLOBALS), file('multinode', MULTINODE)];
   const { out, text, cluster, critical } = await init('--from-kolla', globals, '--inventory', inventory);
@@ -158,7 +171,7 @@ it('takes over globals.yml and inventory of Kolla-Ansible, and asks for addresse
   expect(new Set(critical)).toEqual(new Set(['spec.missing-address', 'spec.vip-not-on-balancers']));
   expect(out).toMatch(/cluster\.yaml:\d+: the address/);
   expect(out).toContain(`${globals}:9:1: enable_magnum: this version does not deploy it`);
-  expect(cluster?.services).toHaveProperty('octavia');
+  expect(cluster?.services['octavia']).toMatchObject({ amphora: true });
   expect(out).toContain(`${globals}:12:1: not taken over: octavia_keystone_password`);
   expect(out).toContain('OS27 Images on one host');
   expect(out).not.toContain('designate');

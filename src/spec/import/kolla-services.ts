@@ -31,7 +31,7 @@ export function servicesOf(settings: Settings, hosts: readonly FoundHost[]): rea
     ...TELEMETRY.flatMap((name) =>
       settings.takeSwitch(`enable_${name}`) ? [{ value: `${name}: true`, from: `enable_${name}` }] : [],
     ),
-    ...(settings.takeSwitch('enable_octavia') ? [octaviaEntry('enable_octavia')] : []),
+    ...(settings.takeSwitch('enable_octavia') ? [octaviaOf(settings, hosts)] : []),
     ...(settings.takeSwitch('enable_horizon', core) ? [] : [{ value: 'horizon: false', from: 'enable_horizon' }]),
     ...monitoringOf(settings),
   ];
@@ -68,6 +68,21 @@ export function tlsOf(settings: Settings): readonly Said[] {
     ...(side === undefined ? [] : [certificateOf(settings, side)]),
     ...(settings.takeSwitch(backend) ? [{ value: 'backends: true', from: backend }] : []),
   ]);
+}
+
+/** Kolla deploys the amphora provider unless octavia_provider_drivers leaves it out. */
+function octaviaOf(settings: Settings, hosts: readonly FoundHost[]): Said {
+  const drivers = settings.take('octavia_provider_drivers');
+  const from = drivers === undefined ? 'enable_octavia' : `enable_octavia, ${drivers.from}`;
+  if (drivers !== undefined && !/\b(?:amphora(?:v2)?|octavia)\s*:/.test(drivers.value)) return octaviaEntry(from);
+  const switched = ({ roles }: FoundHost): boolean => roles.includes('network') || roles.includes('compute');
+  if (hosts.filter(({ roles }) => roles.includes('control')).every(switched))
+    return { value: 'octavia: { amphora: true }', from: `${from}; with OVN, users ask for --provider amphora` };
+  settings.note(
+    'enable_octavia',
+    'amphorae are left out; give the controllers the role network, then write octavia: { amphora: true }',
+  );
+  return octaviaEntry(from);
 }
 
 function monitoringOf(settings: Settings): readonly Said[] {

@@ -54,7 +54,7 @@ export function neutronEntries(hosts: readonly FoundHost[], agent: Said | undefi
 export function octaviaEntry(from: string): Said {
   return {
     value: 'octavia: true',
-    from: `${from}; only the OVN provider, without HTTP rules or PROXY`,
+    from: `${from}; the OVN provider only: HTTP rules and PROXY need { amphora: true }`,
   };
 }
 
