@@ -22,6 +22,7 @@ export interface LoadBalancer {
   readonly vip_subnet_id: string;
   readonly vip_network_id: string;
   readonly listeners: readonly { readonly id: string }[];
+  readonly pools: readonly { readonly id: string }[];
   readonly tags: readonly string[];
 }
 

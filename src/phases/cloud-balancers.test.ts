@@ -218,6 +218,19 @@ describe("somebody else's objects", () => {
     expect(rows('listeners')).toMatchObject([listener, { protocol_port: 81 }]);
   });
 
+  it('are named before their load balancer is removed', async () => {
+    await apply(spec(HTTP, 'provider: amphora'));
+    copyByUser('members', { address: '192.168.1.200' });
+    copyByUser('listeners', { protocol_port: 22, l7policies: [{ id: 'redirect' }] });
+    const pool = copyByUser('pools', { name: 'spare', listener_id: null });
+    copyByUser('members', { address: '192.168.1.201', pool_id: pool.id });
+    copyByUser('healthmonitors', { pool_id: pool.id });
+    expect(await plan(BASE)).toEqual([
+      '- load balancer shop/web with 2 listeners; users added 1 listener (tcp:22), 1 pool (spare), ' +
+        '2 members (192.168.1.200:80, 192.168.1.201:80), 1 health monitor, 1 L7 policy',
+    ]);
+  });
+
   it('are adopted by name, and lose only what hastack added', async () => {
     await apply(spec());
     for (const row of PARTS.flatMap(rows)) Object.assign(row, { tags: [], description: '' });

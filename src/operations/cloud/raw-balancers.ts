@@ -22,6 +22,7 @@ export type RawPart = ApiObject & {
 export type RawMember = RawPart & { readonly name: string; readonly address: string; readonly protocol_port: number };
 
 type RawPool = RawPart & {
+  readonly name: string;
   readonly protocol: string;
   readonly lb_algorithm: string;
   readonly session_persistence: { readonly type: string } | null;
@@ -33,10 +34,14 @@ type RawListener = RawPart & {
   readonly protocol: string;
   readonly protocol_port: number;
   readonly default_pool_id: string | null;
+  readonly l7policies?: readonly unknown[];
 };
 
-export interface ListenerParts {
+export interface ListenerParts extends PoolParts {
   readonly listener: RawListener;
+}
+
+interface PoolParts {
   readonly pool: RawPool | undefined;
   readonly members: readonly RawMember[];
   readonly monitor: RawPart | undefined;
@@ -59,11 +64,28 @@ export async function balancersIn(reader: Reader, project?: string): Promise<rea
 export async function readListener(reader: Reader, id: string): Promise<ListenerParts | undefined> {
   const listener = await show<RawListener>(reader, 'listener', id);
   if (listener === undefined) return undefined;
-  const pool = await show<RawPool>(reader, 'pool', listener.default_pool_id);
-  if (pool === undefined) return { listener, pool, members: [], monitor: undefined };
+  return { listener, ...(await readPool(reader, listener.default_pool_id)) };
+}
+
+/** Also pools that are no listener's default. */
+export async function readParts(
+  reader: Reader,
+  id: string,
+): Promise<{ readonly listeners: readonly RawListener[]; readonly pools: readonly PoolParts[] }> {
+  const { listeners = [], pools = [] } = (await showLoadBalancer(reader, id)) ?? {};
+  const shown = await Promise.all(listeners.map(async (each) => show<RawListener>(reader, 'listener', each.id)));
+  return {
+    listeners: shown.filter((each) => each !== undefined),
+    pools: await Promise.all(pools.map(async (each) => readPool(reader, each.id))),
+  };
+}
+
+async function readPool(reader: Reader, id: string | null): Promise<PoolParts> {
+  const pool = await show<RawPool>(reader, 'pool', id);
+  if (pool === undefined) return { pool, members: [], monitor: undefined };
   const call = { path: `/lbaas/pools/${pool.id}/members`, key: 'members', signal: reader.signal };
   const members = await listAll<RawMember>(reader.session, 'load-balancer', call);
-  return { listener, pool, members, monitor: await show(reader, 'health monitor', pool.healthmonitor_id) };
+  return { pool, members, monitor: await show(reader, 'health monitor', pool.healthmonitor_id) };
 }
 
 /** The load balancer that a port was created for. Only its name says so. */

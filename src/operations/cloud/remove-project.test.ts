@@ -4,8 +4,10 @@ import { httpClient } from '../../net/http.ts';
 import { openSession } from '../../openstack/session.ts';
 import { fakeCloud } from '../testing/fake-cloud.ts';
 import type { FakeCloud } from '../testing/fake-cloud.ts';
-import { insert, table } from '../testing/fake-state.ts';
+import { ALL_SERVICES, insert, table } from '../testing/fake-state.ts';
+import { one, rows } from '../testing/fake-table.ts';
 import { fastClock, settingsFor } from '../testing/verify-bench.ts';
+import { livesIn } from './inhabitants.ts';
 import { markOf } from './mark.ts';
 import { obstaclesTo } from './obstacles.ts';
 import { removeProject } from './remove-project.ts';
@@ -81,4 +83,27 @@ it('keeps a project that has containers, with all that is in it', async () => {
   for (const user of table(cloud.state, 'users').values()) user['reseller'] = true;
   const obstacles = await obstaclesTo({ mark, session: await openSession(client, login) }, found);
   expect(obstacles.map(({ text }) => text)).toContain(`its object storage (AUTH_${id}) has 1 container with 1 object`);
+}, 60_000);
+
+it("names and deletes its alarms, and no other project's", async () => {
+  await cloud.close();
+  cloud = await fakeCloud({
+    services: [...ALL_SERVICES, 'alarming'],
+    routes: [
+      ['GET /alarming/v2/alarms', (asked) => ({ status: 200, body: rows(asked, 'alarms').filter((row) => row.project_id === asked.query.get('q.value')).map((row) => ({ ...row, alarm_id: row.id })) })],
+      ['GET /alarming/v2/alarms/(.+)', (asked, id = '') => ({ status: 200, body: one(asked, 'alarms', id) })],
+      ['DELETE /alarming/v2/alarms/(.+)', ({ state }, id = '') => ({ status: table(state, 'alarms').delete(id) ? 204 : 404 })],
+    ],
+  }); // prettier-ignore
+  const mark = markOf('campus');
+  const { id } = insert(cloud.state, 'projects', { name: 'old', tags: [mark.tag] });
+  insert(cloud.state, 'alarms', { name: 'busy', project_id: id });
+  insert(cloud.state, 'alarms', { name: 'of another', project_id: 'other' });
+  const client = httpClient({ clock: fastClock, connection: 'fresh' });
+  const login = settingsFor(cloud).admin;
+  const making = { session: await openSession(client, login), mark, clock: fastClock, signal: undefined };
+  const found = { kind: 'project', key: 'Default/old', id, made: true, fields: {} } as const;
+  expect(await livesIn(making, found)).toBe('1 alarm (busy)');
+  await removeProject(making, { client, login, emit: () => undefined }, found);
+  expect(cloud.left()).toEqual(['alarms of another']);
 }, 60_000);

@@ -8,6 +8,7 @@ import { isStatus } from '../../openstack/api-error.ts';
 import { assertOwned } from '../../openstack/owned.ts';
 import { errorText } from '../verify/error-text.ts';
 import { deleteProject, emptyProject, enterProject } from '../verify/sweep.ts';
+import { ALARMS } from '../verify/sweep-kinds.ts';
 import type { Where } from '../verify/sweep-kinds.ts';
 import type { Entry } from '../verify/sweep.ts';
 import type { Making } from './maker.ts';
@@ -36,7 +37,7 @@ export async function removeProject(
     what: `the ${name} to be empty`,
     hint: 'remove by hand what stays',
     probe: async (stop) => {
-      const left = await emptyProject({ ...where, signal: stop });
+      const left = await emptyProject({ ...where, signal: stop }, [ALARMS]);
       if (left.length === 0) return ready(undefined);
       const now = clock.monotonic();
       if (now - told >= TELL_EVERY_MS) {

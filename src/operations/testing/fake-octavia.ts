@@ -29,7 +29,7 @@ function partsOf(asked: Asked, name: string, field: string, id: string): readonl
 /** With the references that Octavia derives. */
 function shown(asked: Asked, name: string, row: Row): Row {
   const ids = (of: string, field: string) => partsOf(asked, of, field, row.id).map(({ id }) => ({ id }));
-  if (name === 'loadbalancers') return { ...row, listeners: ids('listeners', 'loadbalancer_id') };
+  if (name === 'loadbalancers') return { ...row, listeners: ids('listeners', 'loadbalancer_id'), pools: ids('pools', 'balancer') };
   if (name === 'listeners') return { ...row, default_pool_id: ids('pools', 'listener_id')[0]?.id ?? null };
   if (name !== 'pools') return row;
   return { ...row, listeners: [{ id: row['listener_id'] }], healthmonitor_id: ids('healthmonitors', 'pool_id')[0]?.id ?? null };

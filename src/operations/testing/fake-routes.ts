@@ -33,7 +33,7 @@ function tokens(asked: Asked): Answer {
 }
 
 function catalogue(state: CloudState, into: Row) {
-  const paths: Record<(typeof ALL_SERVICES)[number] | 'load-balancer', string> = {
+  const paths: Record<(typeof ALL_SERVICES)[number] | 'load-balancer' | 'alarming', string> = {
     identity: '/identity/v3',
     compute: '/compute/v2.1',
     network: '/network',
@@ -42,6 +42,7 @@ function catalogue(state: CloudState, into: Row) {
     orchestration: `/orchestration/v1/${into.id}`,
     'object-store': `/object/v1/AUTH_${into.id}`,
     'load-balancer': '/load-balancer',
+    alarming: '/alarming',
   };
   return Object.entries(paths)
     .filter(([type]) => state.services.has(type))

@@ -2,6 +2,7 @@
 // Lists only find candidates: openstack/owned.ts checks each object before it is deleted. A member's token deletes
 // wherever it can, so that the service enforces the project's boundary too.
 import { HastackError } from '../../model/error.ts';
+import { listAlarms } from '../../openstack/alarms.ts';
 import { isStatus } from '../../openstack/api-error.ts';
 import { OWNED_KINDS } from '../../openstack/owned-kinds.ts';
 import type { ApiObject, OwnedKind } from '../../openstack/owned-kinds.ts';
@@ -86,19 +87,11 @@ export const CONTAINERS: Kind = {
     removeContainer(session, { name, owner: { project: projectId }, signal }),
 };
 
-/** Only those that a verification made, like containers. */
+/** Not among PROJECT_KINDS: a verification does not ask an Aodh that the spec lacks. */
 export const ALARMS: Kind = {
   name: 'alarm',
   service: 'alarming',
-  list: async ({ session, signal }) =>
-    (
-      await session.request<readonly { readonly alarm_id: string; readonly name: string }[]>('alarming', {
-        path: '/v2/alarms',
-        signal,
-      })
-    )
-      .filter(({ name }) => runOfName(name) !== undefined)
-      .map(({ alarm_id: id, name }) => ({ id, name })),
+  list: async (where) => listAlarms(where, where.projectId),
   remove: async (where, item) => removeOwned(where.session, targetIn(where, 'alarm', item)),
 };
 

@@ -98,9 +98,8 @@ async function removeProject(
   sessions.set(project.id, session);
   const where = { admin, session, projectId: project.id, signal };
   const found = [
-    ...(await emptyProject(where)),
+    ...(await emptyProject(where, options.hasAodh === true ? [ALARMS] : [])),
     ...(options.hasObjectStore ? await findAll({ kind: CONTAINERS, ours: () => true, remove: true }, where) : []),
-    ...(options.hasAodh === true ? await findAll({ kind: ALARMS, ours: () => true, remove: true }, where) : []),
   ];
   if (found.length > 0) return found;
   // Its temporary user goes first: should the project stay, the next pass enters it again.
@@ -134,10 +133,10 @@ export async function enterProject({ client, login, admin, project, signal }: En
   return stacks.length === 0 ? session : asMember(await createCleanupUser({ admin, project, signal }, login));
 }
 
-/** One pass over all that a project owns; what was found. Empty: nothing is left. */
-export async function emptyProject(where: Where): Promise<readonly string[]> {
+/** One pass over all that a project owns, and `more`; what was found. Empty: nothing is left. */
+export async function emptyProject(where: Where, more: readonly Kind[] = []): Promise<readonly string[]> {
   const found: string[] = [];
-  for (const kind of PROJECT_KINDS) {
+  for (const kind of [...PROJECT_KINDS, ...more]) {
     // Kinds are in order of dependence; what is left of one makes those that hold it wait.
     // oxlint-disable-next-line no-await-in-loop
     const left = await findAll({ kind, ours: () => true, remove: true }, where);
