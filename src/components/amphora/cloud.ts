@@ -18,6 +18,7 @@ import { DIRECTORY, ID, IDS_FILE, LINK_FILE } from './daemons.ts';
 import { AGENT_PORT, FLAVOR, HEALTH_MANAGER, HEARTBEAT_PORT, IMAGE_TAG, WORKER } from './provider.ts';
 
 const PROGRAM = `/usr/bin/python3 -B ${DIRECTORY}/amphora.py`;
+const SETTINGS = '/etc/hastack/amphora.json';
 const FILES = {
   'amphora.py': main,
   'amphora_api.py': api,
@@ -30,31 +31,31 @@ const FILES = {
 export function programs(ctx: ClusterContext): readonly Resource[] {
   return [
     ...Object.entries(FILES).map(([name, content]) => file({ path: `${DIRECTORY}/${name}`, content })),
-    file({ path: '/etc/hastack/amphora.json', content: settings(ctx) }),
+    file({ path: SETTINGS, content: settings(ctx) }),
   ];
 }
 
 export function cloudObjects(ctx: ClusterContext): Resource {
-  return runOnce({ name: 'amphora-cloud', ...commands('cloud'), stamp: sha256Hex(settings(ctx)) });
+  return runOnce({ name: 'amphora-cloud', ...commands(ctx, 'cloud') });
 }
 
 /** Some 300 MB of packages are downloaded and installed. */
-export function image(): Resource {
-  return runOnce({ name: 'amphora-image', ...commands('image'), stamp: sha256Hex(buildImage), timeout: 3600 });
+export function image(ctx: ClusterContext): Resource {
+  return runOnce({ name: 'amphora-image', ...commands(ctx, 'image'), timeout: 3600 });
 }
 
 export function hostSettings(ctx: HostContext): Resource {
   return runOnce({
     name: 'amphora-host',
-    ...commands(sh`host ${ctx.host.name}`),
-    stamp: sha256Hex(settings(ctx)),
+    ...commands(ctx, sh`host ${ctx.host.name}`),
     notifies: [`unit:${WORKER}`, `unit:${HEALTH_MANAGER}`],
   });
 }
 
-/** Each has a stamp as well: a check runs before new settings are on the host, and would judge by the old ones. */
-function commands(part: string): { readonly unless: string; readonly script: string } {
-  return { unless: `timeout 25 ${PROGRAM} check ${part} >&3`, script: `${PROGRAM} apply ${part}` };
+/** A plan is made before new settings or a new recipe are on the host, and the check would judge by the old ones. */
+function commands(ctx: ClusterContext, part: string): { readonly unless: string; readonly script: string } {
+  const inputs = `cat ${SETTINGS} ${DIRECTORY}/build-image.sh | sha256sum | grep -q ^${sha256Hex(settings(ctx) + buildImage)}`;
+  return { unless: `${inputs} && timeout 25 ${PROGRAM} check ${part} >&3`, script: `${PROGRAM} apply ${part}` };
 }
 
 function settings(ctx: ClusterContext): string {
