@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
+import { CA_FILE } from '../../src/components/oslo/sections.ts';
 import { power } from '../../src/lab/power.ts';
 import { diskName, swiftStorageHosts } from '../../src/model/swift.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
@@ -16,6 +17,7 @@ import { SPEC, TWINS, hastack, healthy, json, on } from './support/running-twins
 import { underLoad } from './support/swift-clients.ts';
 
 const NEW_DISK = '/dev/disk/by-path/bay-9';
+const LARGE = 256 * 2 ** 20;
 let store: steps.Store;
 let hosts: readonly string[];
 let first: string;
@@ -35,6 +37,28 @@ describe.skipIf(TWINS === undefined)('Swift', { timeout: 30 * MINUTES }, () => {
   it('serves both APIs, multipart uploads included, across a rotation', async () => steps.servesBothApis(store));
 
   it('enforces a quota, and keeps a project that has containers', async () => steps.limitsAndKeepsProject(store));
+
+  it('serves a large object through the VIP and straight from a proxy', async () => {
+    await store.client.run('container create large');
+    const { id, project_id: project } = await store.client.json<Record<string, string>>('token issue');
+    const { hosts: all, vips } = store.lab.cluster;
+    const [vip, proxy] = [`https://${vips.at(-1)?.address}`, `http://${all[0]?.addresses['data']}`];
+    const curl = async (base: string, options: string) =>
+      on(
+        last,
+        `curl -sf --cacert ${CA_FILE} -H 'X-Auth-Token: ${id}' ${options} ${base}:8090/v1/AUTH_${project}/large/a`,
+      );
+    await on(last, `head -c ${LARGE} /dev/urandom >/var/tmp/large`);
+    await curl(vip, '-T /var/tmp/large');
+    const rate = async (base: string) => {
+      const [size, speed] = (await curl(base, "-o /dev/null -w '%{size_download} %{speed_download}'")).split(' ');
+      expect(Number(size)).toBe(LARGE);
+      return Math.round(Number(speed) / 2 ** 20);
+    };
+    for (let run = 0; run < 5; run++) say(`MiB/s: ${await rate(vip)} through the VIP, ${await rate(proxy)} direct`);
+    await on(last, 'rm /var/tmp/large');
+    await store.client.run('container delete --recursive large');
+  });
 
   it('deletes expired objects', async () => {
     const count = async () => (await store.client.json<readonly unknown[]>('object list expiring')).length;
