@@ -37,5 +37,7 @@ export default service({
     ...WORKERS,
     { for: 'twin', in: ['octavia.conf', 'haproxy_amphora'], set: { rest_request_read_timeout: 300 }, why: EMULATED },
     { for: 'twin', in: ['octavia.conf', 'amphora_agent'], set: { agent_request_read_timeout: 600 }, why: EMULATED },
+    // An amphora sends no heartbeat while Keepalived is being set up.
+    { for: 'twin', in: ['octavia.conf', 'health_manager'], set: { heartbeat_timeout: 180 }, why: EMULATED },
   ],
 });
