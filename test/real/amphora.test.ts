@@ -151,7 +151,7 @@ async function expectPair(): Promise<void> {
     'MASTER ALLOCATED',
   ]);
   const hosts = await Promise.all(pair.map(async (each) => (await serverOf(each))['OS-EXT-SRV-ATTR:host']));
-  expect(hosts.toSorted()).toEqual(['cmp1', 'cmp2']);
+  expect(new Set(hosts).size).toBe(2);
 }
 
 /** The role MASTER does not say which one has the VIP. */

@@ -1,4 +1,4 @@
-# Two compute hosts for the two amphorae of a load balancer. Disks are local.
+# Three compute hosts: two for the amphorae of a load balancer, and one for a replacement. Disks are local.
 cluster: amphorae
 release: epoxy
 networks:
@@ -12,6 +12,7 @@ hosts:
   ctl1: { roles: [control, network], addresses: { management: 10.81.1.11 } }
   cmp1: { roles: [compute], addresses: { management: 10.81.1.21 } }
   cmp2: { roles: [compute], addresses: { management: 10.81.1.22 } }
+  cmp3: { roles: [compute], addresses: { management: 10.81.1.23 } }
 services:
   horizon: false
   heat: false
