@@ -1,13 +1,13 @@
 // The amphora provider on the twins `amphora` of specs/twins.json:
 //   HASTACK_DEPLOY=amphora npm run real -- test/real/amphora.test.ts
-// The resident tenant creates one load balancer, because emulated amphorae are slow; the steps build on each other.
+// Emulated amphorae are slow, so the steps share one load balancer and build on each other.
 // Client and member are one program outside the cloud, so that the member sees exactly what HAProxy sends.
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Lab } from '../../src/lab/context.ts';
 import { inLab } from '../../src/lab/namespace.ts';
 import { systemClock } from '../../src/lib/system-clock.ts';
@@ -20,12 +20,24 @@ import { labOf } from './support/stock-client.ts';
 import { withResidentTenant } from './support/tenant/hooks.ts';
 import { loadState } from './support/tenant/state.ts';
 import { tenantSession } from './support/tenant/tenant.ts';
-import { apiOf, soon } from './support/twin-cloud.ts';
+import { apiOf, soon, twinCloud, withCloudFile } from './support/twin-cloud.ts';
 
 /** The lab's own address on the external network. */
 const MEMBER = { address: '203.0.113.1', protocol_port: 8080 };
 /** Milliseconds: VRRP waits for three lost advertisements, one a second; emulation adds to that. */
 const LONGEST_PAUSE = 10_000;
+
+const DECLARED = `name: declared
+projects:
+  declared:
+    networks: { lan: { cidr: 192.168.14.0/24 } }
+    loadBalancers:
+      web:
+        network: lan
+        provider: amphora
+        listeners:
+          - { port: 80, protocol: http, members: [192.168.14.9], proxyProtocol: v1, persistence: source-ip, monitor: { path: / } }
+`;
 
 interface Amphora {
   readonly id: string;
@@ -125,6 +137,19 @@ describe.skipIf(TWINS === undefined)('amphorae', { timeout: 40 * MINUTES }, () =
     expect(await untilSettled(octavia, balancer.id)).toBeUndefined();
     await soon('its instances are gone', async () => expect(await servers()).toEqual([]));
     await hastack('plan', '--detailed-exitcode', '--lab', SPEC);
+  });
+
+  it('creates one from cloud:, with PROXY protocol and persistence, and removes it with its project', async () => {
+    const twins = await twinCloud();
+    onTestFinished(twins.close);
+    await withCloudFile(twins, 'apply', DECLARED);
+    expect(await withCloudFile(twins, 'plan', DECLARED)).toContain('nothing to change');
+    const { pools } = await admin.request<{ pools: object[] }>('load-balancer', {
+      path: '/lbaas/pools?protocol=PROXY',
+    });
+    expect(pools).toMatchObject([{ provisioning_status: 'ACTIVE', session_persistence: { type: 'SOURCE_IP' } }]);
+    await withCloudFile(twins, 'apply', 'name: declared');
+    await soon('its instances are gone', async () => expect(await servers()).toEqual([]));
   });
 });
 
