@@ -282,7 +282,7 @@ export interface Hosted {
 export type ComponentStep =
   /** `inTurn`: one host after the other, as long as all goes well. */
   | { readonly on: 'each'; readonly inTurn?: boolean; readonly resources: (ctx: HostContext) => readonly Resource[] }
-  /** Cluster-wide things (a database, a user), done once, on a member that serves. */
+  /** Cluster-wide things (a database, a user), done once, on a member that serves. No stamps: the member changes. */
   | { readonly on: 'one'; readonly resources: (ctx: ClusterContext) => readonly Resource[] }
   | { readonly on: 'members'; readonly group: (ctx: ClusterContext) => MemberGroup };
 

@@ -16,10 +16,10 @@ import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule, queueRule } from '../oslo/failure.ts';
 import { purgeTimer } from '../oslo/purge.ts';
-import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { VHOST } from '../shared/telemetry.ts';
-import { API, NAME, POLICY, aodhConf, apiIni, endpoint } from './config.ts';
+import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
+import { API, NAME, POLICY, aodhConf, api, endpoint } from './config.ts';
 import { NOTIFIER, notifierResources } from './notifier.ts';
 import { noTracing, withoutTracing } from './tracing.ts';
 
@@ -90,7 +90,6 @@ export default component({
 });
 
 function hostResources(ctx: HostContext): readonly Resource[] {
-  const ini = `/etc/aodh/${API}-uwsgi.ini`;
   return [
     configFile(ctx, {
       path: '/etc/aodh/aodh.conf',
@@ -102,9 +101,9 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       notifies: UNITS.map((name) => `unit:${name}`),
     }),
     file({ path: '/etc/aodh/policy.d/hastack.yaml', content: managedHeader('#') + POLICY, notifies: [`unit:${API}`] }),
-    configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
+    wsgiIni(ctx, api),
     noTracing([API, EVALUATOR, LISTENER]),
-    ...groupedUnit(ctx, API, withoutTracing(uwsgiUnit({ name: API, ini, shared: true }))),
+    ...groupedUnit(ctx, API, withoutTracing(wsgiUnit(api))),
     ...groupedUnit(ctx, EVALUATOR, withoutTracing(workerUnit())),
     ...groupedUnit(ctx, LISTENER, withoutTracing(workerUnit())),
     ...notifierResources(ctx),

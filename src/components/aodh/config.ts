@@ -1,23 +1,21 @@
 // aodh.conf and its API. Options as in Aodh of OpenStack 2025.1.
 // Manual: https://docs.openstack.org/aodh/2025.1/configuration/
 import type { ConfigTree } from '../../formats/config-tree.ts';
-import type { EndpointContribution, HostContext } from '../../model/component.ts';
+import type { HostContext } from '../../model/component.ts';
 import { TELEMETRY_USERS } from '../../model/telemetry.ts';
 import { PURGE_AFTER_DAYS } from '../../spec/services/shared.ts';
-import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { SERVICE_PROJECT, authtokenSection } from '../oslo/identity.ts';
 import { transportUrl } from '../oslo/messaging.ts';
 import { MIDDLEWARE } from '../oslo/sections.ts';
-import { uwsgiIni } from '../oslo/uwsgi.ts';
-import { BUSY } from '../shared/balancer.ts';
 import { NOTIFICATIONS_ONLY, serviceCredentials } from '../shared/telemetry.ts';
+import { wsgiEndpoint } from '../oslo/wsgi-api.ts';
+import type { WsgiApi } from '../oslo/wsgi-api.ts';
 
 export const NAME = 'aodh';
 export const API = 'aodh-api';
 /** Seconds. */
 const EVALUATION_INTERVAL = 60;
-const THREADS = 8;
 
 const OWN_MEMBER = 'rule:context_is_admin or (role:member and project_id:%(project_id)s)';
 /** The old defaults would let readers write. */
@@ -27,22 +25,20 @@ export const POLICY = `"telemetry:create_alarm": "role:member"
 "telemetry:delete_alarm": "${OWN_MEMBER}"
 `;
 
-export const endpoint: EndpointContribution = {
+export const endpoint = wsgiEndpoint(API, {
   name: NAME,
   serviceType: 'alarming',
-  serviceName: NAME,
   port: 8042,
-  path: '',
   authenticatedPath: '/v2/capabilities',
-  mode: 'http',
-  vips: ['public', 'internal'],
-  backendUse: 'internal',
-  tls: true,
-  balance: 'roundrobin',
-  check: { kind: 'http', path: '/healthcheck', expect: '200' },
-  timeouts: { check: BUSY.check },
-  cutSessionsAfter: BUSY.cutSessionsAfter,
-  uwsgi: { file: `${API}-uwsgi.ini`, threads: THREADS },
+});
+
+export const api: WsgiApi = {
+  service: NAME,
+  unit: API,
+  endpoint,
+  wsgiFile: '/usr/share/aodh-common/app.wsgi',
+  modules: ['aodh.api.app'],
+  messaging: true,
 };
 
 export function aodhConf(ctx: HostContext): ConfigTree {
@@ -65,20 +61,4 @@ export function aodhConf(ctx: HostContext): ConfigTree {
     // Aodh 20 checks its new rule for create_alarm against an empty target, which refuses everybody.
     oslo_policy: { enforce_new_defaults: false },
   };
-}
-
-export function apiIni(ctx: HostContext): ConfigTree {
-  return uwsgiIni({
-    name: API,
-    endpoint: endpoint.name,
-    address: ctx.address('internal'),
-    port: endpoint.port,
-    wsgiFile: '/usr/share/aodh-common/app.wsgi',
-    modules: ['aodh.api.app'],
-    processes: workersOf(ctx.cluster, NAME),
-    threads: THREADS,
-    directory: '/var/lib/aodh',
-    log: `/var/log/aodh/${API}.log`,
-    messaging: true,
-  });
 }

@@ -14,13 +14,14 @@ import { schema } from '../oslo/db-sync.ts';
 import { mirroredUnit, runsWithMirror } from '../shared/mirror.ts';
 import { purgeTimer } from '../oslo/purge.ts';
 import { locks } from '../oslo/sections.ts';
-import { uwsgiIni, uwsgiUnit } from '../oslo/uwsgi.ts';
 import { VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { wsgiProgram } from '../oslo/wsgi-program.ts';
 import type { WsgiProgram } from '../oslo/wsgi-program.ts';
+import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
+import { unitDropIn } from '../oslo/daemons.ts';
 import { BACKUP_KEY_SECRET, cinderConf } from './config.ts';
-import { API_PORT, UWSGI, endpoint } from './endpoint.ts';
+import { API, endpoint } from './endpoint.ts';
 import { cinderFailure } from './failure.ts';
 import {
   VOLUME_SERVICE,
@@ -31,13 +32,11 @@ import {
 } from './moving.ts';
 
 const NAME = 'cinder';
-const API = 'cinder-api';
 const WORKERS = [
   { id: 'cinder-scheduler', title: 'Cinder scheduler' },
   { id: VOLUME_SERVICE, title: 'Cinder volume service' },
   { id: 'cinder-backup', title: 'Cinder backup service' },
 ] as const;
-const INI = `/etc/cinder/${UWSGI.file}`;
 const ALL_UNITS = [API, ...WORKERS.map(({ id }) => id)].map((name) => `unit:${name}`);
 /** Comes with cinder-volume and would listen on every address. */
 const TARGET_DAEMON = 'tgt';
@@ -94,7 +93,7 @@ export default component({
     },
   ],
   endpoints: [endpoint],
-  ports: [{ port: API_PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
+  ports: [{ port: endpoint.port, protocol: 'tcp', use: 'internal', from: 'members' }],
   steps: [
     { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
     { on: 'one', resources: () => [databaseSchema()] },
@@ -136,6 +135,14 @@ function moves({ cluster }: ClusterContext, worker: string): boolean {
 }
 
 function hostResources(ctx: HostContext): readonly Resource[] {
+  const api = {
+    service: NAME,
+    unit: API,
+    endpoint,
+    wsgiFile: PROGRAM.path,
+    modules: ['cinder.wsgi.wsgi'],
+    messaging: true,
+  };
   return [
     configFile(ctx, {
       path: '/etc/cinder/cinder.conf',
@@ -146,28 +153,11 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       secrets: account.secrets.map(({ name }) => ctx.secret(name)),
       notifies: ALL_UNITS,
     }),
-    configFile(ctx, {
-      path: INI,
-      format: 'ini',
-      tree: uwsgiIni({
-        name: API,
-        endpoint: NAME,
-        address: ctx.address('internal'),
-        port: API_PORT,
-        wsgiFile: PROGRAM.path,
-        modules: ['cinder.wsgi.wsgi'],
-        processes: workersOf(ctx.cluster, NAME),
-        threads: UWSGI.threads,
-        directory: '/var/lib/cinder',
-        log: '/var/log/cinder/cinder-api.log',
-        messaging: true,
-      }),
-      notifies: [`unit:${API}`],
-    }),
+    wsgiIni(ctx, api),
     wsgiProgram(PROGRAM, `unit:${API}`),
     locks(NAME),
-    dropIn(ctx, API, uwsgiUnit({ name: API, ini: INI, shared: true })),
-    ...WORKERS.map(({ id }) => dropIn(ctx, id, workerUnit())),
+    unitDropIn(ctx, API, wsgiUnit(api)),
+    ...WORKERS.map(({ id }) => unitDropIn(ctx, id, workerUnit())),
     ...(volumeStore(ctx.cluster) === 'lvm'
       ? []
       : [unit(TARGET_DAEMON, { enabled: false, active: false, onChange: 'nothing' })]),
@@ -175,16 +165,6 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       moves(ctx, name) ? mirroredUnit(ctx, name, movingVolumeService.startTimeout) : [unit(name, { group: name })],
     ),
   ];
-}
-
-function dropIn(ctx: HostContext, name: string, tree: Parameters<typeof configFile>[1]['tree']): Resource {
-  return configFile(ctx, {
-    path: `/etc/systemd/system/${name}.service.d/hastack.conf`,
-    overrideAs: `${name}.service`,
-    format: 'systemd',
-    tree,
-    notifies: [`unit:${name}`],
-  });
 }
 
 /** The migrations themselves fill volume_types and quota_classes; services has rows once one of them ran. */

@@ -1,24 +1,13 @@
 // Cinder's API behind the balancers. The catalogue names it as clients of 2025.1 look for it: `volumev3`.
-import { BUSY } from '../shared/balancer.ts';
-import type { EndpointContribution } from '../../model/component.ts';
+import { wsgiEndpoint } from '../oslo/wsgi-api.ts';
 
-export const API_PORT = 8776;
-export const UWSGI = { file: 'cinder-api-uwsgi.ini', threads: 8 } as const;
+export const API = 'cinder-api';
 
-export const endpoint: EndpointContribution = {
+export const endpoint = wsgiEndpoint(API, {
   name: 'cinder',
   serviceType: 'volumev3',
   serviceName: 'cinderv3',
-  port: API_PORT,
+  port: 8776,
   path: '/v3',
   authenticatedPath: '/types?limit=1',
-  mode: 'http',
-  vips: ['public', 'internal'],
-  backendUse: 'internal',
-  tls: true,
-  balance: 'roundrobin',
-  check: { kind: 'http', path: '/healthcheck', expect: '200' },
-  timeouts: { check: BUSY.check },
-  cutSessionsAfter: BUSY.cutSessionsAfter,
-  uwsgi: UWSGI,
-};
+});

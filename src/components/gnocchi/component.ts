@@ -20,11 +20,11 @@ import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { purgeTimer } from '../oslo/purge.ts';
-import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { PORT as VALKEY_PORT, SECRET as VALKEY_SECRET } from '../valkey/config.ts';
+import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
 import { ADMIN_PROGRAM, API, LOCK_TIMEOUT, METRICD, NAME, POLICY, POLICY_FILE, PROCESSING_DELAY } from './config.ts';
-import { apiIni, endpoint, gnocchiConf } from './config.ts';
+import { api, endpoint, gnocchiConf } from './config.ts';
 
 /** Gnocchi advises one per 300 active metrics. metricd polls each of them, and Debian's default is 32,768. */
 const SACKS = 32;
@@ -72,7 +72,6 @@ export default component({
 });
 
 function hostResources(ctx: HostContext): readonly Resource[] {
-  const ini = `/etc/gnocchi/${API}-uwsgi.ini`;
   return [
     configFile(ctx, {
       path: '/etc/gnocchi/gnocchi.conf',
@@ -84,9 +83,9 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       notifies: [`unit:${API}`, `unit:${METRICD}`],
     }),
     file({ path: POLICY_FILE, content: `${managedHeader('#')}${POLICY}`, notifies: [`unit:${API}`] }),
-    configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
+    wsgiIni(ctx, api),
     file({ path: ADMIN_PROGRAM, content: admin, mode: '0755' }),
-    ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),
+    ...groupedUnit(ctx, API, wsgiUnit(api)),
     ...groupedUnit(ctx, METRICD, metricdUnit()),
     ...purgeTimer(ctx, NAME, [`${ADMIN_PROGRAM} expire "$days"`]),
   ];

@@ -17,8 +17,9 @@ import { schema } from '../oslo/db-sync.ts';
 import { apiRule, workerRule } from '../oslo/failure.ts';
 import { purgeTimer } from '../oslo/purge.ts';
 import { CA_FILE, locks } from '../oslo/sections.ts';
-import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
+import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
+import { groupedUnit } from '../oslo/daemons.ts';
 import {
   APIS,
   DOMAIN_SECRET,
@@ -27,7 +28,6 @@ import {
   STACK_DOMAIN,
   STACK_DOMAIN_ADMIN,
   apiEndpoint,
-  apiIni,
   heatConf,
 } from './config.ts';
 
@@ -108,29 +108,8 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       ],
       notifies: NOTIFIES,
     }),
-    ...APIS.flatMap((api) => {
-      const ini = `/etc/heat/${api.unit}-uwsgi.ini`;
-      const notifies = [`unit:${api.unit}` as const];
-      return [
-        configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx, api), notifies }),
-        configFile(ctx, {
-          path: `/etc/systemd/system/${api.unit}.service.d/hastack.conf`,
-          overrideAs: `${api.unit}.service`,
-          format: 'systemd',
-          tree: uwsgiUnit({ name: api.unit, ini, shared: true }),
-          notifies,
-        }),
-        unit(api.unit, { group: api.unit }),
-      ];
-    }),
-    configFile(ctx, {
-      path: `/etc/systemd/system/${ENGINE}.service.d/hastack.conf`,
-      overrideAs: `${ENGINE}.service`,
-      format: 'systemd',
-      tree: workerUnit(),
-      notifies: [`unit:${ENGINE}`],
-    }),
-    unit(ENGINE, { group: ENGINE }),
+    ...APIS.flatMap((api) => [wsgiIni(ctx, api), ...groupedUnit(ctx, api.unit, wsgiUnit(api))]),
+    ...groupedUnit(ctx, ENGINE, workerUnit()),
   ];
 }
 

@@ -1,14 +1,15 @@
 // heat.conf, and what its two APIs run under. Options as in Heat of OpenStack 2025.1.
 // Manual: https://docs.openstack.org/heat/2025.1/configuration/
 import type { ConfigTree } from '../../formats/config-tree.ts';
-import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
+import type { ClusterContext, HostContext } from '../../model/component.ts';
 import { BUSY } from '../shared/balancer.ts';
 import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection, regionOf } from '../oslo/identity.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
 import { CA_FILE, MIDDLEWARE, POLICY, cacheSection, concurrencySection } from '../oslo/sections.ts';
-import { uwsgiIni } from '../oslo/uwsgi.ts';
+import { wsgiEndpoint } from '../oslo/wsgi-api.ts';
+import type { WsgiApi } from '../oslo/wsgi-api.ts';
 
 export const NAME = 'heat';
 export const KEY_SECRET = 'heat/encryption';
@@ -17,64 +18,41 @@ export const DOMAIN_SECRET = 'heat/domain';
 export const STACK_DOMAIN = 'heat';
 export const STACK_DOMAIN_ADMIN = 'heat_domain_admin';
 
-export interface Api {
-  /** Unit, program and name in queues. */
-  readonly unit: 'heat-api' | 'heat-api-cfn';
-  readonly title: string;
-  readonly wsgiFile: string;
-  readonly modules: readonly string[];
-  readonly endpoint: EndpointContribution;
-}
-
-/** As Debian runs it; the APIs only ask the engine. */
-const THREADS = 8;
-
-const common = {
-  mode: 'http',
-  vips: ['public', 'internal'],
-  backendUse: 'internal',
-  tls: true,
-  balance: 'roundrobin',
-  check: { kind: 'http', path: '/healthcheck', expect: '200' },
-  cutSessionsAfter: BUSY.cutSessionsAfter,
-} as const;
-
-export const apiEndpoint: EndpointContribution = {
-  ...common,
+export const apiEndpoint = wsgiEndpoint('heat-api', {
   name: 'heat',
   serviceType: 'orchestration',
-  serviceName: 'heat',
   port: 8004,
   path: '/v1/%(tenant_id)s',
   authenticatedPath: '/build_info',
   // The engine answers a call when it has begun the work, but validates large templates first.
   timeouts: { server: RPC_TIMEOUT + 10, check: BUSY.check },
-  uwsgi: { file: 'heat-api-uwsgi.ini', threads: THREADS },
-};
+});
 
-export const APIS: readonly Api[] = [
+export const APIS: readonly (WsgiApi & { readonly title: string })[] = [
   {
+    service: NAME,
     unit: 'heat-api',
     title: 'Heat',
     wsgiFile: '/usr/bin/heat-wsgi-api',
     modules: ['heat.api.openstack.wsgi'],
+    messaging: true,
     endpoint: apiEndpoint,
   },
   {
     // What instances signal to (wait conditions, software deployments).
+    service: NAME,
     unit: 'heat-api-cfn',
     title: 'Heat CloudFormation',
     wsgiFile: '/usr/bin/heat-wsgi-api-cfn',
     modules: ['heat.api.cfn.wsgi'],
-    endpoint: {
-      ...common,
+    messaging: true,
+    endpoint: wsgiEndpoint('heat-api-cfn', {
       name: 'heat-cfn',
       serviceType: 'cloudformation',
-      serviceName: 'heat-cfn',
       port: 8000,
       path: '/v1',
-      uwsgi: { file: 'heat-api-cfn-uwsgi.ini', threads: THREADS },
-    },
+      timeouts: {},
+    }),
   },
 ];
 
@@ -124,20 +102,4 @@ function trusteeSection(ctx: ClusterContext): ConfigTree[string] {
     ...user
   } = clientSection(ctx, NAME);
   return user;
-}
-
-export function apiIni(ctx: HostContext, { unit, wsgiFile, modules, endpoint }: Api): ConfigTree {
-  return uwsgiIni({
-    name: unit,
-    endpoint: endpoint.name,
-    address: ctx.address('internal'),
-    port: endpoint.port,
-    wsgiFile,
-    modules,
-    processes: workersOf(ctx.cluster, NAME),
-    threads: THREADS,
-    directory: '/var/lib/heat',
-    log: `/var/log/heat/${unit}.log`,
-    messaging: true,
-  });
 }

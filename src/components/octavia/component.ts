@@ -16,11 +16,11 @@ import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { locks } from '../oslo/sections.ts';
-import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { withOvn } from '../shared/networks.ts';
+import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
 import { API, API_PROGRAM, CONF, DRIVER_AGENT, HOUSEKEEPING, NAME } from './config.ts';
-import { apiIni, endpoint, octaviaConf, providersOf } from './config.ts';
+import { api, endpoint, octaviaConf, providersOf } from './config.ts';
 import { agentGroup, agentHealth, agentRule, agentUnit } from './driver-agent.ts';
 import { CERTIFICATE } from './ovn-provider.ts';
 import { watchdog } from './watchdog.ts';
@@ -89,7 +89,6 @@ export default component({
 });
 
 function hostResources(ctx: HostContext): readonly Resource[] {
-  const ini = `/etc/octavia/${API}-uwsgi.ini`;
   const providers = providersOf(ctx.cluster);
   const secrets = [...account.secrets.map(({ name }) => name), ...providers.flatMap((each) => each.secrets ?? [])];
   return [
@@ -104,8 +103,8 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       notifies: [...UNITS, ...providers.flatMap(({ units = [] }) => units)].map((name) => `unit:${name}`),
     }),
     file({ path: API_PROGRAM, content: apiProgram, notifies: [`unit:${API}`] }),
-    configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
-    ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),
+    wsgiIni(ctx, api),
+    ...groupedUnit(ctx, API, wsgiUnit(api)),
     ...groupedUnit(ctx, DRIVER_AGENT, agentUnit()),
     ...groupedUnit(ctx, HOUSEKEEPING, workerUnit()),
   ];

@@ -2,17 +2,16 @@
 // Manual: https://docs.openstack.org/octavia/2025.1/configuration/
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import type { Cluster } from '../../model/cluster.ts';
-import type { EndpointContribution, HostContext } from '../../model/component.ts';
+import type { HostContext } from '../../model/component.ts';
 import { OCTAVIA_USER } from '../../model/load-balancing.ts';
 import { PURGE_AFTER_DAYS } from '../../spec/services/shared.ts';
 import { amphoraProvider } from '../amphora/provider.ts';
-import { workersOf } from '../oslo/accounts.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection } from '../oslo/identity.ts';
 import { RABBIT, transportUrl } from '../oslo/messaging.ts';
 import { MIDDLEWARE, POLICY, concurrencySection } from '../oslo/sections.ts';
-import { uwsgiIni } from '../oslo/uwsgi.ts';
-import { BUSY } from '../shared/balancer.ts';
+import { wsgiEndpoint } from '../oslo/wsgi-api.ts';
+import type { WsgiApi } from '../oslo/wsgi-api.ts';
 import { ovnProvider } from './ovn-provider.ts';
 import type { Provider } from './provider.ts';
 
@@ -22,7 +21,6 @@ export const API = 'octavia-api';
 export const API_PROGRAM = '/usr/local/lib/hastack/octavia-api.py';
 export const DRIVER_AGENT = 'octavia-driver-agent';
 export const HOUSEKEEPING = 'octavia-housekeeping';
-const THREADS = 8;
 
 /** The first one that a cluster has is its default. */
 const PROVIDERS: readonly Provider[] = [ovnProvider, amphoraProvider];
@@ -31,22 +29,20 @@ export function providersOf(cluster: Cluster): readonly Provider[] {
   return PROVIDERS.filter(({ when }) => when(cluster));
 }
 
-export const endpoint: EndpointContribution = {
+export const endpoint = wsgiEndpoint(API, {
   name: NAME,
   serviceType: 'load-balancer',
-  serviceName: NAME,
   port: 9876,
-  path: '',
   authenticatedPath: '/v2/lbaas/providers',
-  mode: 'http',
-  vips: ['public', 'internal'],
-  backendUse: 'internal',
-  tls: true,
-  balance: 'roundrobin',
-  check: { kind: 'http', path: '/healthcheck', expect: '200' },
-  timeouts: { check: BUSY.check },
-  cutSessionsAfter: BUSY.cutSessionsAfter,
-  uwsgi: { file: `${API}-uwsgi.ini`, threads: THREADS },
+});
+
+export const api: WsgiApi = {
+  service: NAME,
+  unit: API,
+  endpoint,
+  wsgiFile: API_PROGRAM,
+  modules: ['octavia.api.app'],
+  messaging: true,
 };
 
 export function octaviaConf(ctx: HostContext): ConfigTree {
@@ -84,20 +80,4 @@ function commonSections(ctx: HostContext): ConfigTree {
     oslo_middleware: MIDDLEWARE,
     oslo_policy: POLICY,
   };
-}
-
-export function apiIni(ctx: HostContext): ConfigTree {
-  return uwsgiIni({
-    name: API,
-    endpoint: endpoint.name,
-    address: ctx.address('internal'),
-    port: endpoint.port,
-    wsgiFile: API_PROGRAM,
-    modules: ['octavia.api.app'],
-    processes: workersOf(ctx.cluster, NAME),
-    threads: THREADS,
-    directory: '/var/lib/octavia',
-    log: `/var/log/octavia/${API}.log`,
-    messaging: true,
-  });
 }

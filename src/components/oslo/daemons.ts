@@ -1,4 +1,4 @@
-// What the telemetry services' daemons have in common: drop-ins, and groups of those that do not listen to RabbitMQ.
+// What services' daemons have in common: drop-ins, and groups of those that do not listen to RabbitMQ.
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import type { ClusterContext, HealthCheck, HostContext } from '../../model/component.ts';
 import type { MemberGroup } from '../../model/member-group.ts';

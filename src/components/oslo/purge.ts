@@ -5,10 +5,9 @@
 import { managedHeader } from '../../formats/managed-header.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
-import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
-import { unit } from '../../resources/unit.ts';
 import { PURGE_AFTER_DAYS } from '../../spec/services/shared.ts';
+import { timerUnits } from '../shared/timer-units.ts';
 
 const SLOT_MINUTES = 60;
 /** The first part of a slot, over which the services of one host spread their starts. */
@@ -21,29 +20,22 @@ export function purgeTimer(ctx: HostContext, service: string, commands: readonly
   const name = `hastack-${service}-purge`;
   const program = `/usr/local/lib/hastack/${service}-purge`;
   const days = Number(ctx.options(service)['purgeAfterDays'] ?? PURGE_AFTER_DAYS);
-  const Unit = { Description: `Purge deleted rows from the ${service} database` };
-  const Service = {
-    Type: 'oneshot',
-    User: service,
-    ExecStart: `${program} ${days}`,
-    Nice: 10,
-    TimeoutStartSec: `${SLOT_MINUTES - SPREAD_MINUTES - MARGIN_MINUTES}min`,
-  };
-  const Timer = { OnCalendar: slotOf(ctx, service), RandomizedDelaySec: `${SPREAD_MINUTES}min` };
   return [
     file({
       path: program,
       mode: '0755',
       content: `#!/bin/sh\n${managedHeader('#')}set -eu\ndays=$1\n${commands.join('\n')}\n`,
     }),
-    configFile(ctx, { path: `/etc/systemd/system/${name}.service`, format: 'systemd', tree: { Unit, Service } }),
-    configFile(ctx, {
-      path: `/etc/systemd/system/${name}.timer`,
-      format: 'systemd',
-      tree: { Unit, Timer, Install: { WantedBy: 'timers.target' } },
-      notifies: [`unit:${name}.timer`],
+    ...timerUnits(ctx, name, {
+      description: `Purge deleted rows from the ${service} database`,
+      service: {
+        User: service,
+        ExecStart: `${program} ${days}`,
+        Nice: 10,
+        TimeoutStartSec: `${SLOT_MINUTES - SPREAD_MINUTES - MARGIN_MINUTES}min`,
+      },
+      timer: { OnCalendar: slotOf(ctx, service), RandomizedDelaySec: `${SPREAD_MINUTES}min` },
     }),
-    unit(`${name}.timer`),
   ];
 }
 

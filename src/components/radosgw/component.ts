@@ -2,7 +2,7 @@
 // Manual: https://docs.ceph.com/en/reef/radosgw/
 import { component } from '../../model/component.ts';
 import type { EndpointContribution, HealthCheck, HostContext } from '../../model/component.ts';
-import { OBJECT_PORT, OBJECT_STORE, objectStoreOf } from '../../model/object-store.ts';
+import { objectStoreOf } from '../../model/object-store.ts';
 import type { Resource } from '../../model/resource.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { keyringText } from '../../resources/ceph.ts';
@@ -13,8 +13,8 @@ import { RADOSGW_USER } from '../../spec/services/radosgw.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { SERVICE_ROLE } from '../oslo/identity.ts';
-import { BUSY } from '../shared/balancer.ts';
 import { loginFile, tokenScript } from '../token-check.ts';
+import { DRAIN, OBJECT_ENDPOINT } from '../shared/object-endpoint.ts';
 import { ENTITY, KEYRING, NAME, PASSWORD_FILE, PORT, radosgwConf } from './config.ts';
 import { KEY_SECRET } from './pools.ts';
 
@@ -22,26 +22,14 @@ const UNIT = 'ceph-radosgw@radosgw';
 const CONF = '/etc/ceph/radosgw.conf';
 const LOGIN_FILE = '/etc/hastack/radosgw-login.json';
 const HEALTH_PATH = '/swift/healthcheck';
-/** Seconds that transfers get to finish before their gateway restarts, as for Glance. */
-const DRAIN = 120;
 const SECRET = 'radosgw/keystone';
 
 const endpoint: EndpointContribution = {
+  ...OBJECT_ENDPOINT,
   name: NAME,
-  serviceType: OBJECT_STORE,
-  serviceName: 'swift',
-  port: OBJECT_PORT,
   backendPort: PORT,
   path: '/swift/v1/AUTH_%(tenant_id)s',
-  mode: 'http',
-  vips: ['public', 'internal'],
-  backendUse: 'internal',
-  tls: true,
-  balance: 'leastconn',
   check: { kind: 'http', path: HEALTH_PATH, expect: '200' },
-  // A server-side copy sends nothing until it is done.
-  timeouts: { server: 600, check: BUSY.check },
-  cutSessionsAfter: BUSY.cutSessionsAfter,
   pretendKeepAlive: true,
 };
 

@@ -3,7 +3,6 @@
 // Manual: https://docs.openstack.org/swift/2025.1/deployment_guide.html
 import { component } from '../../model/component.ts';
 import type { EndpointContribution, HostContext } from '../../model/component.ts';
-import { OBJECT_PORT } from '../../model/object-store.ts';
 import type { Resource } from '../../model/resource.ts';
 import { hasSwift } from '../../model/swift.ts';
 import { configFile } from '../../resources/config-file.ts';
@@ -12,35 +11,23 @@ import { SWIFT_USER } from '../../spec/services/swift.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { SERVICE_ROLE } from '../oslo/identity.ts';
-import { BUSY } from '../shared/balancer.ts';
+import { DRAIN, OBJECT_ENDPOINT } from '../shared/object-endpoint.ts';
 import { STORAGE_RULE } from './failure.ts';
 import { NAME, PROXY_PORT, PROXY_UNIT, dropIn, notifying } from './layout.ts';
 import { proxyConf } from './proxy-config.ts';
 
 const CONF = '/etc/swift/proxy-server.conf';
 const HEALTH_PATH = '/healthcheck';
-/** Seconds that transfers get to finish before their proxy restarts, as for Glance. */
-const DRAIN = 120;
 
 const SECRET = 'swift/keystone';
 
 const endpoint: EndpointContribution = {
+  ...OBJECT_ENDPOINT,
   name: NAME,
-  serviceType: 'object-store',
-  serviceName: NAME,
-  port: OBJECT_PORT,
   backendPort: PROXY_PORT,
   path: '/v1/AUTH_%(tenant_id)s',
   authenticatedPath: '?format=json&limit=1',
-  mode: 'http',
-  vips: ['public', 'internal'],
-  backendUse: 'internal',
-  tls: true,
-  balance: 'leastconn',
   check: { kind: 'http', path: HEALTH_PATH, expect: '200' },
-  // A server-side copy of the largest object, 5 GiB, sends nothing until it is done.
-  timeouts: { server: 600, check: BUSY.check },
-  cutSessionsAfter: BUSY.cutSessionsAfter,
 };
 
 export default component({

@@ -4,10 +4,9 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
-import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
-import { unit } from '../../resources/unit.ts';
 import { TEXT_FILES } from '../exporters/collector.ts';
+import { timerUnits } from '../shared/timer-units.ts';
 import { NODE } from './layout.ts';
 
 const UNIT = 'hastack-swift-disk-metrics';
@@ -26,21 +25,11 @@ mv "$target.new" "$target"
 
 export function diskMetrics(ctx: HostContext, disks: readonly string[]): readonly Resource[] {
   const script = diskMetricsScript(disks, NODE, `${TEXT_FILES}/hastack-swift.prom`);
-  const Unit = { Description: "Tells Prometheus whether Swift's disks can be read" };
-  const Timer = { OnActiveSec: '1s', OnUnitInactiveSec: '30s', AccuracySec: '5s' };
   return [
     file({ path: PROGRAM, mode: '0755', content: `#!/bin/sh\n${managedHeader('#')}${script}` }),
-    configFile(ctx, {
-      path: `/etc/systemd/system/${UNIT}.service`,
-      format: 'systemd',
-      tree: { Unit, Service: { Type: 'oneshot', ExecStart: PROGRAM, TimeoutStopSec: '1s' } },
+    ...timerUnits(ctx, UNIT, {
+      description: "Tells Prometheus whether Swift's disks can be read",
+      service: { ExecStart: PROGRAM, TimeoutStopSec: '1s' },
     }),
-    configFile(ctx, {
-      path: `/etc/systemd/system/${UNIT}.timer`,
-      format: 'systemd',
-      tree: { Unit, Timer, Install: { WantedBy: 'timers.target' } },
-      notifies: [`unit:${UNIT}.timer`],
-    }),
-    unit(`${UNIT}.timer`),
   ];
 }

@@ -14,8 +14,10 @@ import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { TEXT_FILES } from '../exporters/collector.ts';
+import { unitDropIn } from '../oslo/daemons.ts';
 import { TLS_DIRECTORY } from '../oslo/sections.ts';
 import { timer } from '../shared/timers.ts';
+import { timerUnits } from '../shared/timer-units.ts';
 import { valkeyBackup } from './backup.ts';
 import { CLIENT_TIMEOUT, DOWN_AFTER_MS, DOWN_AFTER_OPTION, FAILOVER_TIMEOUT_MS, MEMBER, NAME, PORT } from './config.ts';
 import {
@@ -76,14 +78,6 @@ export default component({
 function memberResources(ctx: HostContext): readonly Resource[] {
   const closed = { mode: '0640', group: NAME, secrets: [ctx.secret(SECRET)] };
   const [server, sentinel] = [`unit:${SERVER}`, `unit:${SENTINEL}`] as const;
-  const dropIn = (name: string, tree: ConfigTree): Resource =>
-    configFile(ctx, {
-      path: `/etc/systemd/system/${name}.service.d/hastack.conf`,
-      overrideAs: `${name}.service`,
-      format: 'systemd',
-      tree,
-      notifies: [`unit:${name}`],
-    });
   const valkey = { ...closed, format: 'valkey' } as const;
   return [
     configFile(ctx, { ...valkey, path: '/etc/valkey/valkey.conf', tree: valkeyConf(ctx), notifies: [server] }),
@@ -98,8 +92,8 @@ function memberResources(ctx: HostContext): readonly Resource[] {
       notifies: [sentinel],
     }),
     file({ path: MEMBER, content: member, mode: '0755' }),
-    dropIn(SENTINEL, unitOf('sentinel', SENTINEL_STATE)),
-    dropIn(SERVER, unitOf('server', '/run/valkey/valkey.conf')),
+    unitDropIn(ctx, SENTINEL, unitOf('sentinel', SENTINEL_STATE)),
+    unitDropIn(ctx, SERVER, unitOf('server', '/run/valkey/valkey.conf')),
     unit(SENTINEL, { group: NAME, startTimeout: START_TIMEOUT }),
     unit(SERVER, { group: NAME, startTimeout: START_TIMEOUT }),
   ];
@@ -126,19 +120,10 @@ function unitOf(part: 'server' | 'sentinel', conf: string): ConfigTree {
 }
 
 function metricsTimer(ctx: HostContext): readonly Resource[] {
-  const Unit = { Description: "Measure Valkey's memory for Prometheus" };
-  const Service = { Type: 'oneshot', ExecStart: `${MEMBER} metrics ${TEXT_FILES}/valkey.prom`, Nice: 10 };
-  const Timer = { OnActiveSec: '1s', OnUnitInactiveSec: '30s', AccuracySec: '5s' };
-  return [
-    configFile(ctx, { path: `/etc/systemd/system/${METRICS}.service`, format: 'systemd', tree: { Unit, Service } }),
-    configFile(ctx, {
-      path: `/etc/systemd/system/${METRICS}.timer`,
-      format: 'systemd',
-      tree: { Unit, Timer, Install: { WantedBy: 'timers.target' } },
-      notifies: [`unit:${METRICS}.timer`],
-    }),
-    unit(`${METRICS}.timer`),
-  ];
+  return timerUnits(ctx, METRICS, {
+    description: "Measure Valkey's memory for Prometheus",
+    service: { ExecStart: `${MEMBER} metrics ${TEXT_FILES}/valkey.prom`, Nice: 10 },
+  });
 }
 
 function failure(ctx: ClusterContext): FailureRule {
