@@ -36,6 +36,7 @@ it.skipIf(!hasChromium)('draws a bar a day, marks gaps, and fits a phone', async
   await page.click('.usage summary');
   expect([await page.locator('.usage rect').count(), await page.locator('.usage rect.gap').count()]).toEqual([120, 8]);
   expect(await page.innerText('.usage')).toContain('<b>physics</b>');
+  expect(await page.locator('.usage .axis').first().innerText()).toMatch(/^(?:1 Apr\s+30 Apr|Apr 1\s+Apr 30)$/);
   for (const size of [DESKTOP, PHONE]) {
     await page.setViewportSize(size);
     const directory = process.env['SCREENSHOTS'];

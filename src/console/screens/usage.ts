@@ -4,6 +4,7 @@ import { USAGE_FIGURES } from '../../model/usage.ts';
 import type { UsageFigure } from '../../model/usage.ts';
 import type { Usage } from '../contract/usage.ts';
 import type { Texts } from '../texts/en.ts';
+import { shortDayOf } from '../time.ts';
 import { h } from '../view.ts';
 import type { Child, Element } from '../view.ts';
 
@@ -57,13 +58,24 @@ function chart(usage: Usage, figure: UsageFigure, texts: Texts): Element {
   return h(
     'figure',
     { key: figure },
+    h('figcaption', {}, h('b', {}, say.figures[figure]), say.sum(shown(total, texts), shown(most, texts))),
     h(
       'svg',
       { viewBox: `0 0 ${width} ${HEIGHT}`, preserveAspectRatio: 'none', 'aria-hidden': 'true' },
       h('path', { class: 'frame', d: `M0 ${HEIGHT}H${width}` }),
       bars,
     ),
-    h('figcaption', {}, h('b', {}, say.figures[figure]), ' ', say.sum(shown(total, texts), shown(most, texts))),
+    axis(usage, texts),
+  );
+}
+
+function axis({ days }: Usage, { locale }: Texts): Element {
+  // Without a zone, the moment is local and so keeps its day.
+  const ends = [...days.slice(0, 1), ...days.slice(1).slice(-1)].map(({ day }) => shortDayOf(`${day}T12:00`, locale));
+  return h(
+    'div',
+    { class: 'axis' },
+    ends.map((text) => h('span', {}, text)),
   );
 }
 
@@ -78,7 +90,7 @@ function largest(usage: Usage, texts: Texts): Element {
       USAGE_FIGURES.map((figure) => h('td', {}, shown(each[figure], texts))),
     ),
   );
-  return h('table', {}, h('thead', {}, h('tr', {}, head)), h('tbody', {}, rows));
+  return h('div', { class: 'largest' }, h('table', {}, h('thead', {}, h('tr', {}, head)), h('tbody', {}, rows)));
 }
 
 function shown(hours: number, { locale }: Texts): string {

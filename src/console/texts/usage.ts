@@ -10,7 +10,7 @@ export const EN_USAGE = {
     volumeGiBHours: 'Volume GiB-hours',
   },
   sum: (total: string, most: string) => `${total} in total, at most ${most} a day`,
-  largest: 'Largest users',
+  largest: 'Largest projects',
   course: 'course',
   gaps: (days: number) => `Gray bars are estimates: recording has gaps on ${days === 1 ? 'one day' : `${days} days`}.`,
   more: 'Days are in UTC. Other periods and CSV:',
