@@ -127,6 +127,7 @@ enable_designate: "no"
 enable_horizon: "{{ enable_openstack_core | bool }}"
 octavia_keystone_password: hidden-secret
 enable_octavia: "yes"
+enable_ceph_rgw: "yes"
 `;
 const MULTINODE = `[control]
 ctl[1:3].example.org
@@ -172,6 +173,7 @@ it('takes over globals.yml and inventory of Kolla-Ansible, and asks for addresse
   expect(out).toMatch(/cluster\.yaml:\d+: the address/);
   expect(out).toContain(`${globals}:9:1: enable_magnum: this version does not deploy it`);
   expect(cluster?.services['octavia']).toMatchObject({ amphora: true });
+  expect(cluster?.services).toHaveProperty('radosgw');
   expect(out).toContain(`${globals}:12:1: not taken over: octavia_keystone_password`);
   expect(out).toContain('OS27 Images on one host');
   expect(out).not.toContain('designate');

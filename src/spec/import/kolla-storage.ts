@@ -33,7 +33,8 @@ export function needsNewCeph(settings: Settings, controllers: number): boolean {
 export function storageOf(settings: Settings, site: Site): Storage & { readonly lost: readonly Lost[] } {
   const controllers = namesWith(site.hosts, 'control');
   const kept = keptCeph(settings, site.config);
-  const ceph = needsNewCeph(settings, controllers.length) ? newCeph(settings) : kept?.said;
+  const newOne = needsNewCeph(settings, controllers.length);
+  const ceph = newOne ? newCeph(settings) : kept?.said;
   const [glance, cinder] = [
     settings.takeSwitch('enable_glance', settings.isOn('enable_openstack_core', true)),
     settings.takeSwitch('enable_cinder', true),
@@ -50,6 +51,9 @@ export function storageOf(settings: Settings, site: Site): Storage & { readonly 
   return {
     lines: [
       ...cephServices(ceph, controllers.length, glance),
+      ...(newOne && settings.takeSwitch('enable_ceph_rgw')
+        ? [{ value: 'radosgw: true', from: 'enable_ceph_rgw' }]
+        : []),
       ...(glance && ceph === undefined ? imageFiles(settings, controllers) : []),
       ...(glance ? [] : [{ value: 'glance: false', from: 'enable_glance' }]),
       ...(cinder ? (volumes?.lines ?? []) : [{ value: 'cinder: false', from: 'enable_cinder' }]),
