@@ -8,7 +8,6 @@ import { sh } from '../../remote/shell.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { keystoneDomain, keystoneRole, keystoneRoleAssignment, keystoneUser } from '../../resources/keystone.ts';
 import { runOnce } from '../../resources/run.ts';
-import { unit } from '../../resources/unit.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { adminAuth } from '../oslo/admin.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
