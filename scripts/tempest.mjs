@@ -54,7 +54,7 @@ async function main() {
   const chroot = new Chroot({ work, netns: values.netns });
   try {
     layFiles(work, { spec, cloud });
-    return await runTests(chroot, configure(chroot, { cloud, dashboard: spec.services?.horizon !== false }));
+    return await runTests(chroot, configure(chroot, { cloud, services: spec.services }));
   } finally {
     if (values.keep) console.log(`left in the cloud and in ${work}; remove them with: cloud.py remove`);
     else tidy(chroot);
@@ -89,9 +89,10 @@ function layFiles(work, { spec, cloud }) {
   writeFileSync(join(work, 'wanted.json'), JSON.stringify(wanted));
 }
 
-function configure(chroot, { cloud, dashboard }) {
+function configure(chroot, { cloud, services }) {
+  const [dashboard, amphora] = [services?.horizon !== false, Boolean(services?.octavia?.amphora)];
   const found = JSON.parse(chroot.output(['python3', 'cloud.py', 'prepare', 'wanted.json']));
-  const conf = iniText(tempestConf({ cloud, found, guestUser: values.user, dashboard }));
+  const conf = iniText(tempestConf({ cloud, found, guestUser: values.user, dashboard, amphora }));
   writeFileSync(join(chroot.work, 'tempest.conf'), conf, { mode: 0o600 });
   const env = ['env', 'TEMPEST_CONFIG_DIR=/srv/work', `OS_TEST_TIMEOUT=${TEST_TIMEOUT}`];
   return { services: found.services, runner: [...env, 'python3', '-Wignore', 'runner.py'] };

@@ -28,7 +28,7 @@ const TYPES = {
 };
 
 /** `dashboard`: whether the spec has one; it is at the public VIP. */
-export function tempestConf({ cloud, found, guestUser, dashboard }) {
+export function tempestConf({ cloud, found, guestUser, dashboard, amphora }) {
   const offered = ([, types]) => types.some((type) => found.services.includes(type));
   return {
     DEFAULT: { log_dir: '/srv/work/log', use_stderr: false },
@@ -50,7 +50,7 @@ export function tempestConf({ cloud, found, guestUser, dashboard }) {
     },
     dashboard: { dashboard_url: `https://${new URL(cloud.auth.auth_url).hostname}/` },
     'object-storage-feature-enabled': { discoverable_apis: found.objectApis.join(','), container_sync: false },
-    ...octavia(cloud),
+    ...octavia(cloud, amphora),
     telemetry_services: { metric_backends: 'gnocchi' },
     ...(found.services.includes('compute') ? instances(found, guestUser) : {}),
   };
@@ -84,12 +84,12 @@ function instances(found, guestUser) {
 }
 
 /** For the OVN provider. Tests of what it does not implement skip themselves. */
-function octavia({ region_name: region }) {
+function octavia({ region_name: region }, amphora) {
   return {
     load_balancer: {
       region,
       provider: 'ovn',
-      enabled_provider_drivers: 'ovn:TCP and UDP load balancing in OVN',
+      enabled_provider_drivers: `ovn:TCP and UDP load balancing in OVN${amphora ? ',amphora:HAProxy in a pair of instances' : ''}`,
       RBAC_test_type: 'keystone_default_roles',
       enforce_new_defaults: true,
       octavia_svc_username: 'hastack-octavia',
