@@ -111,7 +111,7 @@ async function runTests(chroot, { services, runner }) {
   const soFar = () => outcomes(tests, resultsIn(readFileSync(file, 'utf8')), exclusions);
   const classes = queueOf(soFar(), values['retry-failed']);
   const total = classes.flat().length;
-  console.log(`${tests.length} tests, ${total} to run; log: ${join(chroot.work, 'log/tempest.log')}`);
+  console.log(`${tests.length} tests, ${total} to run; log: ${join(chroot.work, 'log/runner.py.log')}`);
   if (total === 0) return report(soFar());
   const seconds = values.minutes === undefined ? null : values.minutes * 60;
   writeFileSync(
