@@ -55,6 +55,7 @@ export interface CloudWork extends CloudAccess {
   readonly graceDays?: number | undefined;
   /** Known only of a cluster that hastack deploys. */
   readonly imagesInCeph?: boolean;
+  readonly lacksAodh?: boolean;
   readonly guardConversion?: ConversionGuard;
   /** For passwords of new users, and images on their way. */
   readonly stateRoot: string;
@@ -75,6 +76,7 @@ export function cloudWorkOf({ input, context }: Pick<Run, 'input' | 'context'>):
     .map(({ name }) => name);
   const images = {
     imagesInCeph: storeOf(input.cluster) === 'ceph',
+    lacksAodh: !('aodh' in input.cluster.services),
     guardConversion: conversionGuard(input, glanceHosts),
   };
   return { ...access, ...images, wanted, graceDays, stateRoot, random, emit };
@@ -116,7 +118,7 @@ export async function planCloud(work: CloudWork): Promise<CloudPlan & Pick<Plann
 export async function foundInCloud(access: CloudAccess): Promise<readonly FoundObject[]> {
   const { owner, ldapDomain, signal } = access;
   return withSession(access, async (_client, session) => {
-    const read = { session, mark: markOf(owner), ldapDomain, signal };
+    const read = { session, mark: markOf(owner), ldapDomain, lacksAodh: work.lacksAodh, signal };
     return answered(access, async () => readWholeCloud(read));
   });
 }
@@ -260,6 +262,7 @@ async function carryOut(work: CloudWork, { client, session, ids, changes }: Open
     signal,
     mark: markOf(owner),
     imagesInCeph: work.imagesInCeph ?? false,
+    lacksAodh: work.lacksAodh,
     guardConversion: work.guardConversion,
     scratch: join(stateRoot, 'images'),
     tell: (message: string) => emit({ event: 'note', message }),

@@ -55,7 +55,7 @@ export function resolveServices(input: ServicesInput): Cluster['services'] {
         ['services', name, 'hosts'],
         listOf(options['hosts']),
         pair === undefined
-          ? { value: waits(name) ? [] : withMajority(name, placedOn(placement, hosts)), why }
+          ? { value: waits(name) ? [] : withMajority(spec, name, placedOn(placement, hosts)), why }
           : { value: waits(name) ? [] : pair, why: 'its data are on the mirror' },
       );
       // In the order of the spec: member lists in files must not depend on how the user sorted this list.
@@ -100,8 +100,10 @@ function wantedServices(spec: ClusterSpec, preset: Preset): readonly ServiceName
 }
 
 /** Two members have no majority when either is lost. */
-function withMajority(name: ServiceName, hosts: readonly string[]): readonly string[] {
-  return (name === 'valkey' || name === 'etcd') && hosts.length === 2 ? hosts.slice(0, 1) : hosts;
+function withMajority(spec: ClusterSpec, name: ServiceName, hosts: readonly string[]): readonly string[] {
+  // With Ceph, etcd may have had three members before, and must not lose two silently.
+  const isForJobs = name === 'etcd' && asksForAmphorae(spec) && (own(spec.services, 'ceph') ?? false) === false;
+  return (name === 'valkey' || isForJobs) && hosts.length === 2 ? hosts.slice(0, 1) : hosts;
 }
 
 /** As engine, whatever the preset has, or to notice lost compute hosts and switch them off. */

@@ -36,26 +36,33 @@ export function programs(ctx: ClusterContext): readonly Resource[] {
 }
 
 export function cloudObjects(ctx: ClusterContext): Resource {
-  return runOnce({ name: 'amphora-cloud', ...commands(ctx, 'cloud') });
+  return runOnce({ name: 'amphora-cloud', ...commands('cloud', [SETTINGS, settings(ctx)]) });
 }
 
 /** Some 300 MB of packages are downloaded and installed. */
-export function image(ctx: ClusterContext): Resource {
-  return runOnce({ name: 'amphora-image', ...commands(ctx, 'image'), timeout: 3600 });
+export function image(): Resource {
+  return runOnce({
+    name: 'amphora-image',
+    ...commands('image', [`${DIRECTORY}/build-image.sh`, buildImage]),
+    timeout: 3600,
+  });
 }
 
 export function hostSettings(ctx: HostContext): Resource {
   return runOnce({
     name: 'amphora-host',
-    ...commands(ctx, sh`host ${ctx.host.name}`),
+    ...commands(sh`host ${ctx.host.name}`, [SETTINGS, settings(ctx)]),
     notifies: [`unit:${WORKER}`, `unit:${HEALTH_MANAGER}`],
   });
 }
 
 /** A plan is made before new settings or a new recipe are on the host, and the check would judge by the old ones. */
-function commands(ctx: ClusterContext, part: string): { readonly unless: string; readonly script: string } {
-  const inputs = `cat ${SETTINGS} ${DIRECTORY}/build-image.sh | sha256sum | grep -q ^${sha256Hex(settings(ctx) + buildImage)}`;
-  return { unless: `${inputs} && timeout 25 ${PROGRAM} check ${part} >&3`, script: `${PROGRAM} apply ${part}` };
+function commands(
+  part: string,
+  [path, content]: readonly [string, string],
+): { readonly unless: string; readonly script: string } {
+  const isCurrent = `sha256sum ${path} | grep -q ^${sha256Hex(content)}`;
+  return { unless: `${isCurrent} && timeout 25 ${PROGRAM} check ${part} >&3`, script: `${PROGRAM} apply ${part}` };
 }
 
 function settings(ctx: ClusterContext): string {

@@ -39,7 +39,7 @@ export default component({
   certificates: [{ name: JOBBOARD_CERTIFICATE, owner: 'root', group: OCTAVIA, uses: ['internal'] }],
   steps: [
     { on: 'each', resources: (ctx) => [...authorityFiles(ctx), ...programs(ctx), ...daemons(ctx)] },
-    { on: 'one', resources: (ctx) => [jobSchema(), cloudObjects(ctx), image(ctx)] },
+    { on: 'one', resources: (ctx) => [jobSchema(), cloudObjects(ctx), image()] },
     { on: 'each', resources: (ctx) => [hostSettings(ctx)] },
     { on: 'members', group: healthManagerGroup },
     { on: 'members', group: (ctx) => workerGroup(ctx, { id: WORKER, component: ID, unit: WORKER }) },

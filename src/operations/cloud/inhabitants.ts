@@ -16,7 +16,7 @@ interface Inhabitant {
   readonly device_owner?: string;
 }
 
-type Reader = Pick<Making, 'session' | 'mark' | 'signal'>;
+type Reader = Pick<Making, 'session' | 'mark' | 'lacksAodh' | 'signal'>;
 
 const MOST_NAMES = 5;
 
@@ -33,7 +33,7 @@ export async function livesIn(reader: Reader, { kind, id, fields }: FoundObject)
   return countedText([
     ...counted,
     { one: 'load balancer', items: await balancersIn(reader, id) },
-    { one: 'alarm', items: await listAlarms(reader, id) },
+    { one: 'alarm', items: reader.lacksAodh === true ? [] : await listAlarms(reader, id) },
   ]);
 }
 

@@ -30,6 +30,8 @@ export interface Making {
   readonly scratch: string;
   /** Glance stores images in Ceph, where only raw ones can be cloned. */
   readonly imagesInCeph: boolean;
+  /** The spec has none, so one in the catalogue is switched off or somebody else's, and is not asked. */
+  readonly lacksAodh?: boolean | undefined;
   readonly guardConversion?: ConversionGuard | undefined;
   /** What the operator has to do outside of the cloud. */
   readonly tell: (message: string) => void;

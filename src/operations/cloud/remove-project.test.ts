@@ -104,6 +104,7 @@ it("names and deletes its alarms, and no other project's", async () => {
   const making = { session: await openSession(client, login), mark, clock: fastClock, signal: undefined };
   const found = { kind: 'project', key: 'Default/old', id, made: true, fields: {} } as const;
   expect(await livesIn(making, found)).toBe('1 alarm (busy)');
+  expect(await livesIn({ ...making, lacksAodh: true }, found)).toBe('');
   await removeProject(making, { client, login, emit: () => undefined }, found);
   expect(cloud.left()).toEqual(['alarms of another']);
 }, 60_000);

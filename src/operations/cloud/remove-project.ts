@@ -18,7 +18,13 @@ const PERIOD_MS = 2000;
 const TELL_EVERY_MS = 5000;
 
 export async function removeProject(
-  { session: admin, clock, mark, signal }: Pick<Making, 'session' | 'mark' | 'clock' | 'signal'>,
+  {
+    session: admin,
+    clock,
+    mark,
+    lacksAodh,
+    signal,
+  }: Pick<Making, 'session' | 'mark' | 'clock' | 'lacksAodh' | 'signal'>,
   { client, login, emit }: Pick<Entry, 'client' | 'login'> & { readonly emit: Emit },
   { id, key }: FoundObject,
 ): Promise<void> {
@@ -37,7 +43,7 @@ export async function removeProject(
     what: `the ${name} to be empty`,
     hint: 'remove by hand what stays',
     probe: async (stop) => {
-      const left = await emptyProject({ ...where, signal: stop }, [ALARMS]);
+      const left = await emptyProject({ ...where, signal: stop }, lacksAodh === true ? [] : [ALARMS]);
       if (left.length === 0) return ready(undefined);
       const now = clock.monotonic();
       if (now - told >= TELL_EVERY_MS) {

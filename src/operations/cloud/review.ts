@@ -14,7 +14,7 @@ import { planObjects } from './plan.ts';
 
 const AT_ONCE = 6;
 
-interface Review extends Pick<Making, 'session' | 'mark' | 'clock' | 'signal'> {
+interface Review extends Pick<Making, 'session' | 'mark' | 'clock' | 'lacksAodh' | 'signal'> {
   readonly wanted: readonly WantedObject[];
   readonly found: readonly FoundObject[];
   readonly given: readonly Pick<CloudObject, 'kind' | 'key'>[];
