@@ -31,9 +31,11 @@ done
 
 export function startSteps(units: QuietUnits, directory: string): readonly MemberStep[] {
   const list = `${directory}/units`;
+  const start = sh`xargs systemctl start <${list}`;
   return [...units.keys()].map((host) => ({
     host,
     does: 'start the services again',
-    script: { timeout: STOP_SECONDS, text: sh`[ ! -s ${list} ] || xargs systemctl start <${list}` },
+    // nova-conductor exits if it is up before the load balancer has seen Keystone.
+    script: { timeout: 2 * STOP_SECONDS, text: `[ ! -s ${sh`${list}`} ] || ${start} || ${start} || ${start}` },
   }));
 }
