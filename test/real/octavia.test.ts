@@ -165,6 +165,7 @@ describe.skipIf(TWINS === undefined)('Octavia with OVN', { timeout: 30 * MINUTES
     await healthy();
     const host = controllers.at(-1) ?? '';
     await hastack('lab', 'wipe', '--spec', SPEC, host);
+    await hastack('lab', 'up', SPEC);
     await hastack('host', 'replace', '--old-is-off', '--yes', '--lab', host, SPEC);
     await hastack('plan', '--detailed-exitcode', '--lab', SPEC);
     // HAProxy takes the APIs in turn.

@@ -172,6 +172,7 @@ describe.skipIf(TWINS === undefined)('telemetry', { timeout: 45 * MINUTES }, () 
     const before = await metrics(LOST);
     expect(before).toBeGreaterThan(0);
     await hastack('lab', 'wipe', '--spec', SPEC, LOST);
+    await hastack('lab', 'up', SPEC);
     await hastack('host', 'replace', '--old-is-off', '--yes', '--lab', LOST, SPEC);
     // Less the metrics of earlier probes, which the janitor removes.
     expect(await metrics(LOST)).toBeGreaterThanOrEqual(before - 2);
