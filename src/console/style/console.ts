@@ -63,6 +63,7 @@ const SERVERS = `
 `;
 
 const PROOF = `
+.backups{padding:.8rem 1.25rem}.backups summary{font-weight:600;cursor:pointer}.backups summary .chip{margin-left:.4rem}.backups>:not(summary){margin-top:1rem}.backups table{width:100%;border-collapse:collapse;font-size:.85rem}.backups :is(th,td){padding:.4rem .25rem;text-align:left;vertical-align:top;border-top:1px solid var(--line);overflow-wrap:anywhere}.backups td:nth-child(4){text-align:right;white-space:nowrap}.backups small{display:block;color:var(--soft)}.backups small.failed{color:var(--bad)}
 .usage{padding:.8rem 1.25rem}.usage summary{font-weight:600;cursor:pointer}.usage>:not(summary){margin-top:1rem}.usage .lines{grid-template-columns:repeat(auto-fit,minmax(min(100%,15rem),1fr))}.usage rect{fill:var(--blue)}.usage rect.gap{fill:var(--soft);opacity:.5}.usage table{width:100%;border-collapse:collapse;font-size:.85rem}.usage :is(th,td){padding:.3rem .25rem;text-align:right;border-top:1px solid var(--line)}.usage :is(th,td):first-child{text-align:left;overflow-wrap:anywhere;width:28%}
 .desktops{display:grid;gap:.9rem}.tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,15rem),1fr));gap:.9rem}.tile{display:grid;gap:.1rem;align-content:start;padding:1rem 1.25rem}.tile b{font-size:1.15rem}.tile.mind b{color:var(--mind)}
 .drills{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(100%,30rem),1fr));gap:.9rem;align-items:start}
