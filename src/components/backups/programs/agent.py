@@ -9,11 +9,12 @@ import select
 import shutil
 import sys
 from collections.abc import Callable
+from contextlib import ExitStack
 from pathlib import Path
 
 import disks
 from ceph import Ceph
-from guests import Guest, undo
+from guests import Guest, has_backup_job, undo
 from settings import Failure, HostSettings, Json, read_host_settings, run
 
 UUID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -35,11 +36,13 @@ def hold(host: HostSettings, request: Json) -> None:
     pools = [*host.disk_pools, host.volume_pool]
     if all(disk["protocol"] == "rbd" and disk["path"].split("/")[0] in pools for disk in found):
         ceph = Ceph(host)
-        with guest.still(pause=len(found) > 1) as reached:
-            ceph.snapshot({disk["path"]: disk["layer"] for disk in found})
-        for disk in found:
-            if disk["role"] != "volume":
-                ceph.detach(disk["path"], disk["layer"])
+        # Also after a failure, and each of them: a snapshot would keep Nova from removing the disk.
+        with ExitStack() as afterwards:
+            for disk in found:
+                if disk["role"] != "volume":
+                    afterwards.callback(ceph.detach, disk["path"], disk["layer"])
+            with guest.still(pause=len(found) > 1) as reached:
+                ceph.snapshot({disk["path"]: disk["layer"] for disk in found})
         answer({"method": "ceph", "disks": found, **reached})
     elif guest.is_active:
         hold_by_job(guest, found)
@@ -51,6 +54,8 @@ def hold(host: HostSettings, request: Json) -> None:
 
 def hold_by_job(guest: Guest, found: list[Json]) -> None:
     require_room()
+    if has_backup_job(guest.uuid):
+        raise Failure("libvirt is running another backup of it")
     with guest.guarded("job") as mark:
         with guest.still(pause=False) as reached:
             socket = guest.begin_job([disk["target"] for disk in found])

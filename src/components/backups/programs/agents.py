@@ -67,7 +67,8 @@ class Agents:
         if volume["store"] == "rbd":
             return self.settings.host.name
         # The volume service of a pair has the cluster's name, and runs on either server.
-        hosts: list[str] = [volume["host"]] if volume["host"] in self.settings.volume_hosts else self.settings.volume_hosts
+        every = self.settings.volume_hosts
+        hosts = [each for each in every if each == volume["host"]] or every
         reasons = []
         for host in hosts:
             try:

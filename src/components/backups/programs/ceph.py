@@ -42,6 +42,8 @@ class Ceph:
 
     def detach(self, image: str, layer: str) -> None:
         """Replaces the snapshot with a clone."""
+        if layer not in self.layers(image):
+            return
         snapshot = f"{image}@{PREFIX}{layer}"
         try:
             self.rbd("clone", "--rbd-default-clone-format=2", snapshot, clone_of(image, layer))

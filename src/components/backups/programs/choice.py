@@ -21,8 +21,8 @@ def choose(backups: list[Entry], request: Json) -> tuple[list[Choice], list[str]
     backups = [each for each in backups if each.time <= before and each.tag("kind") != "control-plane"]
     if kind == "project":
         chosen = [each for each in backups if wanted in (each.tag("project"), each.tag("project-name"))]
-        only(kind, wanted, {each.tag("project"): each for each in chosen})
-        return of_project(chosen)
+        project = only(kind, wanted, {each.tag("project"): each for each in chosen})
+        return of_project([each for each in chosen if each.tag("project") == project])
     if kind == "instance":
         found = {each.tag("subject"): each for each in backups if each.tag("kind") == kind
                  and wanted in (each.tag("backup"), each.tag("subject"), each.tag("name"))}
@@ -34,6 +34,9 @@ def choose(backups: list[Entry], request: Json) -> tuple[list[Choice], list[str]
 
 
 def only(kind: str, wanted: str, found: dict[str, Entry]) -> str:
+    """An id wins over a name: anybody can name an instance after it."""
+    if wanted in found:
+        return wanted
     if not found:
         raise Failure(f"there is no backup of the {kind} {wanted}; `hastack backups list` shows what there is")
     if len(found) > 1:

@@ -5,7 +5,7 @@ from urllib.parse import urlencode
 
 from settings import Failure, Json, Settings
 
-VERSIONS = {"compute": "compute 2.98", "volumev3": "volume 3.60"}
+VERSIONS = {"compute": "compute 2.98", "volumev3": "volume 3.67"}
 STORES = ("rbd", "nfs", "lvm")
 
 

@@ -48,7 +48,11 @@ class Guest:
         """Yields the consistency that was reached; it is final afterwards. `pause`: the disks are taken one by one."""
         reached: Json = {"consistency": "stopped" if self.state == "shut off" else "crash"}
         started = time.monotonic()
-        with self.hold("frozen", self.state == "running" and self.has_agent(), reached) as frozen:
+        may_freeze = self.state == "running" and self.has_agent()
+        # Its guard could thaw the guest in the middle of this freeze.
+        if may_freeze and any(Path(self.host.run).glob(f"{self.uuid}.frozen.*")):
+            may_freeze, reached["note"] = False, "the guest was not frozen: its agent has not confirmed the last thaw"
+        with self.hold("frozen", may_freeze, reached) as frozen:
             with self.hold("paused", self.state == "running" and pause and not frozen, reached):
                 reached["consistency"] = "frozen" if frozen else reached["consistency"]
                 yield reached
@@ -129,13 +133,17 @@ def describe(disk: ElementTree.Element, uuid: str) -> Json:
     }
 
 
+def has_backup_job(uuid: str) -> bool:
+    return "Backup" in virsh("domjobinfo", uuid).split()
+
+
 def undo(uuid: str, kind: str) -> bool:
     """True when nothing is left to undo."""
     try:
         if uuid not in virsh("list", "--uuid", *(["--state-paused"] if kind == "paused" else [])).split():
             return True
         # Any other job is a migration or the like, and not ours.
-        if kind != "job" or "Backup" in virsh("domjobinfo", uuid).split():
+        if kind != "job" or has_backup_job(uuid):
             virsh(HOLDS[kind][0], uuid, seconds=FREEZE_SECONDS)
         return True
     except Failure as failure:

@@ -6,6 +6,7 @@ from urllib.parse import quote
 from cloud import STORES, Cloud, stored
 from settings import Json
 
+# Also the metadata with which an instance is excused from proofs.
 PROOF_PROJECT = "hastack-backup-proof"
 # Metadata of what a restore has not finished.
 UNFINISHED = "hastack-restoring"
@@ -20,6 +21,7 @@ class Subject(NamedTuple):
     project: Json
     not_covered: str
     """The reason; empty if it is covered."""
+    provable: bool = False
 
 
 class Inventory(NamedTuple):
@@ -38,8 +40,10 @@ def take_inventory(cloud: Cloud, patterns: list[str]) -> Inventory:
     every_volume = {each["id"]: each for each in cloud.all("volumev3", "/volumes/detail", all_tenants=1)}
     servers = [each for each in cloud.all("compute", "/servers/detail", all_tenants=1)
                if each["tenant_id"] in projects and not is_being_restored(cloud, each)]
-    subjects = [Subject("instance", each["id"], each["name"], projects[each["tenant_id"]],
-                        instance_gap(each, every_volume)) for each in servers]
+    gaps = [instance_gap(each, every_volume) for each in servers]
+    subjects = [Subject("instance", each["id"], each["name"], projects[each["tenant_id"]], gap,
+                        provable=not gap and each["metadata"].get(PROOF_PROJECT, "").lower() != "false")
+                for each, gap in zip(servers, gaps)]
     included = {volume for server, subject in zip(servers, subjects) if not subject.not_covered
                 for volume in attached(server)}
     volumes = [each for each in every_volume.values()
@@ -67,6 +71,8 @@ def instance_gap(server: Json, volumes: dict[str, Json]) -> str:
         return "it is shelved: its root disk is an image"
     if server["status"] == "ERROR" and not server.get("OS-SRV-USG:launched_at"):
         return "it has never started"
+    if server["image"] and server["image"].get("properties", {}).get("disk_format") == "iso":
+        return "it boots from an ISO image"
     if any(volumes[each]["encrypted"] for each in attached(server) if each in volumes):
         return "it has an encrypted volume"
     return ""
@@ -93,12 +99,16 @@ def describe_volume(volume: Json) -> Json:
 def describe_server(cloud: Cloud, server: Json) -> Json:
     """Not its user data: cloud-init would run it again in the restored instance."""
     ports = cloud.all("network", "/ports", device_id=server["id"])
+    # Nova lists them in the order of the guest's interfaces.
+    macs = [each["OS-EXT-IPS-MAC:mac_addr"] for addresses in server["addresses"].values() for each in addresses]
+    ports.sort(key=lambda port: [*macs, port["mac_address"]].index(port["mac_address"]))
     groups = sorted({group for port in ports for group in port["security_groups"]})
     key = server["key_name"] and cloud.find(
         "compute", f"/os-keypairs/{quote(server['key_name'], safe='')}?user_id={server['user_id']}")
     return {
         **{name: server[name] for name in ("flavor", "metadata", "tags", "description")},
         "hostname": server["OS-EXT-SRV-ATTR:hostname"],
+        "root": (server["OS-EXT-SRV-ATTR:root_device_name"] or "").removeprefix("/dev/"),
         "running": server["status"] != "SHUTOFF",
         "config_drive": bool(server["config_drive"]),
         "properties": hardware(server["image"].get("properties", {})) if server["image"] else {},

@@ -1,6 +1,7 @@
 """One run: control plane, instances and volumes, proofs, retention. It records each outcome as it goes."""
 import subprocess
 import time
+import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -9,7 +10,7 @@ from catalog import Catalog
 from ceph import Ceph
 from cloud import Cloud
 from control_plane import take_control_plane
-from inventory import Subject, take_inventory
+from inventory import Inventory, Subject, take_inventory
 from proof import prove
 from records import Records
 from repository import LOCKED, Repository, RepositoryFailure
@@ -39,19 +40,22 @@ class Job:
         # If this process dies, another host goes on.
         self.records.update("run", host=self.settings.host.name, started=time.time(), finished=None,
                             since=self.since, retryAt=time.time() + 60)
-        images = None
+        inventory = None
+        if "compute" in self.settings.endpoints:
+            with self.noting("listing instances"):
+                inventory = self.inventory()
+                self.sweep(inventory.images)
+            with self.noting("removing the last proof"):
+                clean_up(self.cloud, self.records, LANE)
         with self.noting("backups"):
             self.open()
             self.control_plane()
-            if "compute" in self.settings.endpoints:
-                clean_up(self.cloud, self.records, LANE)
-                subjects, images = self.inventory()
-                self.sweep(images)
-                self.instances(subjects)
+            if inventory:
+                self.instances([each for each in inventory.subjects if not each.not_covered])
                 self.prove(self.due_proofs(proofs))
-        if images is not None:
-            self.sweep(images)
         if self.is_open:
+            if inventory:
+                self.sweep(inventory.images)
             self.expire()
         errors = self.errors + self.failed
         self.records.update("run", finished=time.time(), errors=self.errors,
@@ -62,9 +66,9 @@ class Job:
     def noting(self, what: str) -> Iterator[None]:
         try:
             yield
-        except EXPECTED as failure:
-            self.errors.append(f"{what}: {failure}")
-            log(f"FAILED {what}: {failure}")
+        except Exception as failure:
+            self.errors.append(f"{what}: {reason_of(failure)}")
+            log(f"FAILED {self.errors[-1]}")
 
     @contextmanager
     def about(self, subject: str, label: str) -> Iterator[None]:
@@ -73,8 +77,8 @@ class Job:
             yield
         except RepositoryFailure:
             raise
-        except (*EXPECTED, KeyError, ValueError) as failure:
-            reason = str(failure) if isinstance(failure, EXPECTED) else f"unexpected answer: {failure!r}"
+        except Exception as failure:
+            reason = reason_of(failure)
             self.records.update(f"subject/{subject}", error=reason)
             self.failed.append(f"{label}: {reason}")
             log(f"FAILED {label}: {reason}")
@@ -104,8 +108,8 @@ class Job:
             Path(self.settings.done_mark).touch()
             log(f"backed up the control plane: {backup}")
 
-    def inventory(self) -> tuple[list[Subject], set[str]]:
-        subjects, images, unmatched = take_inventory(self.cloud, self.settings.projects)
+    def inventory(self) -> Inventory:
+        inventory = subjects, _, unmatched = take_inventory(self.cloud, self.settings.projects)
         self.errors += [f"backups.projects: no project matches {pattern}" for pattern in unmatched]
         known = self.records.under("subject")
         for gone in known.keys() - {each.id for each in subjects} - {CONTROL_PLANE}:
@@ -113,10 +117,11 @@ class Job:
         for each in subjects:
             self.records.update(f"subject/{each.id}", kind=each.kind, name=each.name, project=each.project["name"],
                                 seen=known.get(each.id, {}).get("seen", time.time()), notCovered=each.not_covered,
-                                **({"error": None} if each.not_covered else {}))
+                                provable=each.provable, **({"error": None} if each.not_covered else {}),
+                                **({} if each.provable else {"proofError": None}))
             if each.not_covered:
                 log(f"not covered: {label_of(each)}: {each.not_covered}")
-        return [each for each in subjects if not each.not_covered], images
+        return inventory
 
     def sweep(self, images: set[str]) -> None:
         """Needs no repository: the records say which snapshots the next backups build on."""
@@ -140,7 +145,8 @@ class Job:
                 continue
             with self.about(subject.id, label_of(subject)):
                 started = time.time()
-                full = bool(record.get("proofError"))
+                # Not on top of a chain that could not be restored.
+                full = bool(record.get("proofError")) and record["triedBackup"] == record["backup"]
                 try:
                     manifest = Taker(self.cloud, catalog, self.cloud_id, full).take(subject)
                 except Failure:
@@ -162,7 +168,7 @@ class Job:
     def due_proofs(self, count: int) -> list[str]:
         """In turn. A retry of the run does only those that are still missing."""
         tried = {uuid: record.get("proofTried") or 0 for uuid, record in self.records.under("subject").items()
-                 if record.get("kind") == "instance" and record.get("backup") and not record["notCovered"]}
+                 if record.get("provable") and record.get("backup")}
         done = sum(at >= self.since for at in tried.values())
         waiting = sorted((uuid for uuid in tried if tried[uuid] < self.since), key=tried.__getitem__)
         return waiting[:max(0, count - done)]
@@ -174,7 +180,7 @@ class Job:
             name = f"subject/{uuid}"
             record = self.records.get(name)
             label = f"{record['project']}/{record['name']}"
-            self.records.update(name, proofTried=time.time())
+            self.records.update(name, proofTried=time.time(), triedBackup=record["backup"])
             try:
                 backup = next((each for each in catalog.backups if each.tag("backup") == record["backup"]), None)
                 if backup is None:
@@ -182,8 +188,8 @@ class Job:
                 sign = prove(self.cloud, self.records, catalog, backup)
                 self.records.update(name, proven=time.time(), provenBackup=record["backup"], proofError=None)
                 log(f"proved {label}: {sign}")
-            except EXPECTED as failure:
-                self.records.update(name, proofError=str(failure))
+            except Exception as failure:
+                self.records.update(name, proofError=reason_of(failure))
                 failures.append(f"proof of {label}: {failure}")
                 log(f"FAILED {failures[-1]}")
         return failures
@@ -200,6 +206,14 @@ class Job:
                 if failure.code != LOCKED:
                     raise
                 log("retention waits for the next run: the repository is locked")
+
+
+def reason_of(failure: Exception) -> str:
+    """A bug is recorded as well: a crash would only start the run again."""
+    if isinstance(failure, EXPECTED):
+        return str(failure)
+    traceback.print_exception(failure)
+    return f"unexpected error: {failure!r}"
 
 
 def label_of(subject: Subject) -> str:

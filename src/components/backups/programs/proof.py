@@ -1,8 +1,9 @@
 """Restores a backup in a project of its own, on a network without a router, and waits for the guest to show life."""
 import re
+from contextlib import suppress
 
 from catalog import Catalog, Entry
-from cloud import Cloud
+from cloud import Cloud, Refused
 from inventory import PROOF_PROJECT
 from records import Records
 from restore import Restorer, Workplace, workplace
@@ -28,8 +29,9 @@ def prove(admin: Cloud, records: Records, catalog: Catalog, backup: Entry) -> st
                    "address": port["fixed_ips"][0]["ip_address"]}
 
         def sign() -> str | None:
-            if LOGIN.search(admin.act("compute", path, "os-getConsoleOutput", {"length": 100})["output"]):
-                return "a login prompt appeared"
+            with suppress(Refused):
+                if LOGIN.search(admin.act("compute", path, "os-getConsoleOutput", {"length": 100})["output"]):
+                    return "a login prompt appeared"
             found: str | None = restorer.agents.ask(server["OS-EXT-SRV-ATTR:host"], "life", request)
             return found
 

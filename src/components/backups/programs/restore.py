@@ -135,7 +135,7 @@ class Restorer:
                 self.fill_volume(disk, volume)
             else:
                 self.fill(disk, server["OS-EXT-SRV-ATTR:host"], {"instance": server["id"], "role": disk["role"]})
-        if self.admin.show("compute", path)["updated"] != server["updated"]:
+        if state_of(self.admin.show("compute", path)) != state_of(server):
             raise Failure("the new instance was changed while its disks were written")
         return server
 
@@ -174,10 +174,13 @@ class Restorer:
     def empty_server(self, name: str, ports: list[str], volumes: list[str | None]) -> str:
         old, disks = self.manifest["server"], self.manifest["disks"]
         has_root = any(disk["role"] == "disk" for disk in disks)
-        mappings = [mapping(disk, volume, is_root=not has_root and disk is next(d for d in disks if d["volume"]))
+        root = None if has_root else min((disk for disk in disks if disk["volume"]),
+                                         key=lambda disk: bool(disk["target"] != old["root"]))
+        mappings = [mapping(disk, volume, is_root=disk is root)
                     for disk, volume in zip(disks, volumes) if disk["role"] not in ("disk", "disk.local")]
         fields = {
-            "name": name[:255], "hostname": old["hostname"], "description": old["description"], "tags": old["tags"],
+            "name": name[:255], "description": old["description"], "tags": old["tags"],
+            **({"hostname": old["hostname"]} if old["hostname"] else {}),
             "flavorRef": flavor_for(self.admin, self.tenant, self.manifest), "config_drive": old["config_drive"],
             "metadata": {**own(old["metadata"], ()), **self.metadata},
             "networks": [{"port": port} for port in ports] or "none",
@@ -209,6 +212,10 @@ def mapping(disk: Json, volume: str | None, is_root: bool) -> Json:
                 "delete_on_termination": True}
     return {**common, "source_type": "volume", "destination_type": "volume", "uuid": volume,
             "delete_on_termination": disk["volume"]["delete_on_termination"]}
+
+
+def state_of(server: Json) -> object:
+    return server["status"], server["OS-EXT-STS:task_state"], server["OS-EXT-SRV-ATTR:host"]
 
 
 def own(metadata: Json, others: tuple[str, ...]) -> Json:

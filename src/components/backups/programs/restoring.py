@@ -49,7 +49,7 @@ def restore_one(admin: Cloud, records: Records, catalog: Catalog, choice: Choice
     result = {"kind": kind, "name": name, "project": project, "backup": manifest["backup"]}
     for each in others:
         if each["name"] == name and each.get("metadata", {}).get(RESTORED_FROM) == manifest["backup"]:
-            log(f"{name} has been restored from this backup before; --name makes another copy")
+            log(f"the {kind} {name} has been restored from this backup before; --name makes another copy")
             return {**result, "id": each["id"], "started": False}
     log(f"restoring the {kind} {old['name'] or old['id']} of {iso(choice.backup.time)} as {name}")
     # Two copies of a server on one network would do its work twice.

@@ -76,7 +76,7 @@ class Taker:
                 command = self.agents.command(host, "read-job" if held["method"] == "job" else "read", request)
                 return self.save_whole(disk["layer"], disk["bytes"], command, watch)
 
-            disks = [{**{name: disk[name] for name in ("role", "bus", "device")}, **save(disk),
+            disks = [{**{name: disk[name] for name in ("role", "target", "bus", "device")}, **save(disk),
                       "volume": disk["volume"] and {**describe_volume(volumes[disk["volume"]]),
                                                     **attached(server)[disk["volume"]]}} for disk in held["disks"]]
             if held["method"] == "files":

@@ -93,6 +93,7 @@ class Api:
         self.objects["servers"][made] = {
             "id": made, "name": "web", "tenant_id": "p1", "status": status, "updated": "", "key_name": None,
             "flavor": {}, "metadata": {}, "tags": [], "description": None, "config_drive": "", "image": "",
+            "addresses": {}, "OS-EXT-SRV-ATTR:root_device_name": "/dev/vda",
             "OS-EXT-STS:task_state": None, "OS-EXT-SRV-ATTR:host": "here", "OS-EXT-SRV-ATTR:hostname": "web",
             "os-extended-volumes:volumes_attached": [{"id": each["id"], "delete_on_termination": False}
                                                      for each in volumes]}

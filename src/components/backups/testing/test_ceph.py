@@ -48,7 +48,8 @@ class CephTest(Bench):
         run("ceph", "auth", "get-or-create", "osd.0", "mon", "profile osd", "osd", "allow *", "-o",
             f"{ROOT}/osd/keyring")
         run("ceph-osd", "-i", "0", "--mkfs", "--osd-uuid", osd)
-        cls.addClassCleanup(stop, start("ceph-osd", "-f", "-i", "0", ready=lambda: "1 up" in run("ceph", "osd", "stat")))
+        daemon = start("ceph-osd", "-f", "-i", "0", ready=lambda: "1 up" in run("ceph", "osd", "stat"))
+        cls.addClassCleanup(stop, daemon)
         for pool in ("vms", "volumes", "images"):
             run("ceph", "osd", "pool", "create", pool, "4")
             rbd("pool", "init", pool)
@@ -80,8 +81,9 @@ class CephTest(Bench):
     def test_cloned_grown_trimmed_reverted_and_flattened(self) -> None:
         volume, image = self.volume(cloned=True)
         chance = random.Random(57)
-        steps = [[], ["snap", "create", f"{image}@snapshot-own"], ["snap", "rollback", f"{image}@snapshot-own"],
-                 ["resize", "--size=2G", image], ["flatten", image], []]
+        own = f"{image}@snapshot-own"
+        steps: list[list[str]] = [[], ["snap", "create", own], ["snap", "rollback", own],
+                                  ["resize", "--size=2G", image], ["flatten", image], []]
         for step in steps:
             self.change(image, chance)
             if step:
