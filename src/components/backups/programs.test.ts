@@ -1,5 +1,5 @@
 // The scheduler's decisions, by its own Python modules. Against the real engines: scripts/backup-programs.sh.
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
@@ -67,4 +67,10 @@ it('refuses a difference that is cut at any byte', () => {
     [8, 4, true],
     [20, 2, false],
   ]);
+});
+
+it('finishes a restore or proof that was killed at any request', { timeout: 120_000 }, () => {
+  const options = { cwd: join(import.meta.dirname, 'testing'), env: { ...process.env, PYTHONPATH: '../programs' } };
+  const { status, stderr } = spawnSync('python3', ['-B', '-m', 'unittest', 'test_restore'], options);
+  expect([status, String(stderr)]).toEqual([0, expect.stringContaining('Ran 5 tests')]);
 });

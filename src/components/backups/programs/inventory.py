@@ -38,18 +38,16 @@ def take_inventory(cloud: Cloud, patterns: list[str]) -> Inventory:
                 for each in everyone if any(matches(each, pattern) for pattern in patterns)
                 and each["id"] != cloud.me()[1] and each["name"] != PROOF_PROJECT}
     every_volume = {each["id"]: each for each in cloud.all("volumev3", "/volumes/detail", all_tenants=1)}
-    servers = [each for each in cloud.all("compute", "/servers/detail", all_tenants=1)
-               if each["tenant_id"] in projects and not is_being_restored(cloud, each)]
-    gaps = [instance_gap(each, every_volume) for each in servers]
+    servers = [each for each in cloud.all("compute", "/servers/detail", all_tenants=1) if each["tenant_id"] in projects]
+    gaps = [unfinished(cloud, each) or instance_gap(each, every_volume) for each in servers]
     subjects = [Subject("instance", each["id"], each["name"], projects[each["tenant_id"]], gap,
                         provable=not gap and each["metadata"].get(PROOF_PROJECT, "").lower() != "false")
                 for each, gap in zip(servers, gaps)]
     included = {volume for server, subject in zip(servers, subjects) if not subject.not_covered
                 for volume in attached(server)}
-    volumes = [each for each in every_volume.values()
-               if each["os-vol-tenant-attr:tenant_id"] in projects and not is_being_restored(cloud, each)]
+    volumes = [each for each in every_volume.values() if each["os-vol-tenant-attr:tenant_id"] in projects]
     subjects += [Subject("volume", each["id"], each["name"] or "", projects[each["os-vol-tenant-attr:tenant_id"]],
-                         volume_gap(each)) for each in volumes if each["id"] not in included]
+                         unfinished(cloud, each) or volume_gap(each)) for each in volumes if each["id"] not in included]
     return Inventory(subjects, {stored(each)["stored_as"] for each in volumes},
                      [pattern for pattern in patterns if not any(matches(each, pattern) for each in everyone)])
 
@@ -58,8 +56,9 @@ def matches(project: Json, pattern: str) -> bool:
     return pattern in (project["id"], project["name"]) or fnmatchcase(project["name"], pattern)
 
 
-def is_being_restored(cloud: Cloud, thing: Json) -> bool:
-    return UNFINISHED in thing.get("metadata", {}) and thing["user_id"] == cloud.me()[0]
+def unfinished(cloud: Cloud, thing: Json) -> str:
+    is_ours = UNFINISHED in thing["metadata"] and thing["user_id"] == cloud.me()[0]
+    return "its restore has not finished" if is_ours else ""
 
 
 def attached(server: Json) -> dict[str, Json]:

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 from agents import Agents
 from catalog import Catalog
-from cloud import STORES, Cloud, stored
+from cloud import STORES, Cloud, Refused, stored
 from disks import GIB
 from inventory import UNFINISHED
 from records import Records
@@ -39,10 +39,13 @@ class Workplace:
     def close(self) -> None:
         """Hands over what was complete, and removes what was not."""
         pending = self.records.get(self.record)
-        if pending.get("complete"):
-            self.hand_over(pending["start"])
-        else:
-            self.discard()
+        try:
+            self.hand_over(pending["start"]) if pending.get("complete") else self.discard()
+        except Failure as failure:
+            # After an outage the next run tries again. An object that is stuck must not block all later restores.
+            if isinstance(failure, Refused) and failure.status >= 500:
+                raise
+            log(f"{failure}; look for the property {UNFINISHED} in the project {self.project}")
         self.admin.delete("compute", f"/os-keypairs/{self.key_name}")
         self.admin.delete("identity", self.role)
         self.records.remove(self.record)
@@ -57,9 +60,12 @@ class Workplace:
         for server in self.marked("compute", "/servers"):
             path = f"/servers/{server['id']}"
             self.admin.act("compute", path, "unlock")
-            self.admin.delete("compute", f"{path}/metadata/{UNFINISHED}")
-            if start:
+            if start and server["status"] == "SHUTOFF" and not server["OS-EXT-STS:task_state"]:
                 self.admin.act("compute", path, "os-start")
+            # Nova refuses to change the metadata of an instance that is starting.
+            until("the new instance has not started", BUILD_SECONDS,
+                  lambda: not self.admin.show("compute", path)["OS-EXT-STS:task_state"])
+            self.admin.delete("compute", f"{path}/metadata/{UNFINISHED}")
 
     def discard(self) -> None:
         for server in self.marked("compute", "/servers"):

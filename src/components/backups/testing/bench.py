@@ -33,7 +33,8 @@ PROJECT = {"id": "p1", "name": "web, shop", "domain_id": "default"}
 
 
 def start(*words: str, ready: Callable[[], object]) -> "subprocess.Popen[bytes]":
-    process = subprocess.Popen(words, stdout=open(ROOT / "daemons.log", "a"), stderr=subprocess.STDOUT)
+    # Debian's OSD looks for its classes below the working directory.
+    process = subprocess.Popen(words, cwd="/", stdout=open(ROOT / "daemons.log", "a"), stderr=subprocess.STDOUT)
     until(f"{words[0]} is not ready", 180, ready)
     return process
 

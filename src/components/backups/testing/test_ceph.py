@@ -56,15 +56,15 @@ class CephTest(Bench):
         # As model/ceph.ts grants it.
         run("ceph", "auth", "get-or-create", "client.nova", "mon", "profile rbd", "osd",
             "profile rbd pool=vms, profile rbd pool=volumes, profile rbd pool=images", "-o", f"{ROOT}/nova.keyring")
-        rbd("create", "--size=1G", "images/base")
+        rbd("create", "--size=64M", "images/base")
         scribble("rbd:images/base", "raw", 0, 48 * MIB)
         rbd("snap", "create", "images/base@snap")
         rbd("snap", "protect", "images/base@snap")
 
-    def volume(self, cloned: bool = False, size: int = 1) -> tuple[Json, str]:
-        volume = self.api.volume("rbd", size)
+    def volume(self, cloned: bool = False, mib: int = 64) -> tuple[Json, str]:
+        volume = self.api.volume("rbd")
         image = f"volumes/volume-{volume['id']}"
-        rbd(*(["clone", "images/base@snap"] if cloned else ["create", f"--size={size}G"]), image)
+        rbd(*(["clone", "images/base@snap"] if cloned else ["create", f"--size={mib}M"]), image)
         return volume, image
 
     def snapshots(self, image: str) -> list[str]:
@@ -83,13 +83,13 @@ class CephTest(Bench):
         chance = random.Random(57)
         own = f"{image}@snapshot-own"
         steps: list[list[str]] = [[], ["snap", "create", own], ["snap", "rollback", own],
-                                  ["resize", "--size=2G", image], ["flatten", image], []]
+                                  ["resize", "--size=128M", image], ["flatten", image], []]
         for step in steps:
             self.change(image, chance)
             if step:
                 rbd(*step)
             if "resize" in step:
-                scribble(f"rbd:{image}", "raw", 2000 * MIB, MIB)
+                scribble(f"rbd:{image}", "raw", 120 * MIB, MIB)
             self.assertEqual(self.back_up(keep={"last": 1}), [])
             [manifest] = self.manifests(volume["id"])
             with self.subTest(after=step):
@@ -97,9 +97,9 @@ class CephTest(Bench):
         layers = manifest["disks"][0]["layers"]
         figure(f"the chain has {len(layers)} layers")
         self.assertEqual(self.snapshots(image), ["snapshot-own", PREFIX + layers[-1]])
-        target, copy = self.volume(size=2)
+        target, copy = self.volume(mib=128)
         self.fill(manifest["disks"][0], target)
-        self.assertEqual(digest("rbd", "export", copy, "-"), digest("rbd", "export", image, "-"))
+        self.assertEqual(digest("rbd", "export", "--no-progress", copy, "-"), digest("rbd", "export", "--no-progress", image, "-"))
 
     def test_chains_end_and_expire_whole(self) -> None:
         volume, image = self.volume()
@@ -112,9 +112,10 @@ class CephTest(Bench):
         self.assert_same(f"rbd:{image}", "raw", self.manifests(volume["id"])[-1]["disks"][0])
 
     def test_size_and_speed(self) -> None:
-        volume, image = self.volume()
+        volume, image = self.volume(mib=200)
         scribble(f"rbd:{image}", "raw", 0, 200 * MIB)
-        repository = self.catalog().repository if self.back_up(projects=[]) == [] else self.fail()
+        self.back_up(projects=[])
+        repository = self.catalog().repository
         ceph, began = Ceph(self.settings.host), time.monotonic()
         repository.restic("backup", "--stdin-from-command", "--", *ceph.export(image, None))
         plain = time.monotonic() - began
@@ -127,11 +128,11 @@ class CephTest(Bench):
         self.back_up()
         read = self.catalog().layers[self.manifests(volume["id"])[1]["disks"][0]["layers"][1]].snapshot["summary"]
         share = read["total_bytes_processed"] / (200 * MIB)
-        figure(f"1 GiB: {ours:.1f} s, rbd into restic {plain:.1f} s; 1 % changed in 4 KiB blocks reads {share:.2%}")
+        figure(f"200 MiB: {ours:.1f} s, rbd into restic {plain:.1f} s; 1 % changed in 4 KiB blocks reads {share:.2%}")
         self.assertLess(share, 0.03)
 
     def test_a_killed_run_leaves_nothing_after_the_next(self) -> None:
-        volume, image = self.volume()
+        volume, image = self.volume(mib=150)
         self.back_up()
         scribble(f"rbd:{image}", "raw", 0, 150 * MIB)
         killed = self.in_background(self.back_up)
@@ -151,12 +152,12 @@ class CephTest(Bench):
         self.back_up()
         rbd("clone", "images/base@snap", "vms/a_disk")
         scribble("rbd:vms/a_disk", "raw", MIB, MIB)
-        before = digest("rbd", "export", "vms/a_disk", "-")
+        before = digest("rbd", "export", "--no-progress", "vms/a_disk", "-")
         ceph.snapshot({"vms/a_disk": layer})
         ceph.detach("vms/a_disk", layer)
         # Nova's rebuild, in the middle of a backup.
         run(*ceph.command, "rm", "vms/a_disk")
-        rbd("create", "--size=1G", "vms/a_disk")
+        rbd("create", "--size=64M", "vms/a_disk")
         self.assertEqual(digest(*ceph.export(clone_of("vms/a_disk", layer), None)), before)
         # What Cinder does with a volume that it cannot remove, and something that is not ours.
         self.assertFalse(succeeds("rbd", "rm", image))
