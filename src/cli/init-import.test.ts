@@ -127,6 +127,7 @@ enable_designate: "no"
 enable_horizon: "{{ enable_openstack_core | bool }}"
 octavia_keystone_password: hidden-secret
 enable_octavia: "yes"
+enable_ceph_rgw: "yes"
 `;
 const MULTINODE = `[control]
 ctl[1:3].example.org
@@ -139,6 +140,19 @@ control
 [loadbalancer:children]
 network
 `;
+
+it.each([
+  ['octavia_provider_drivers: "ovn:OVN provider"', MULTINODE, undefined],
+  ['octavia_provider_drivers: "ovn:OVN provider, amphora:Amphora provider"', MULTINODE, true],
+  ['# network hosts of their own', MULTINODE.replace('[network:children]\ncontrol', '[network]\nnet1'), undefined],
+])("imports Octavia's providers with %s", async (line, hosts, amphora) => {
+  const [globals, inventory] = [file('g.yml', GLOBALS + line), file('multinode', hosts)];
+  const { out, cluster, critical } = await init('--from-kolla', globals, '--inventory', inventory);
+  expect(cluster?.services).toHaveProperty('octavia');
+  expect(cluster?.services['octavia']?.['amphora']).toBe(amphora);
+  expect(critical).not.toContain('spec.amphora');
+  expect(out.includes('amphorae are left out')).toBe(hosts !== MULTINODE);
+});
 
 it('takes over globals.yml and inventory of Kolla-Ansible, and asks for addresses that stand in neither', async () => {
   const [globals, inventory] = [file('g.yml', GLOBALS), file('multinode', MULTINODE)];
@@ -158,7 +172,8 @@ it('takes over globals.yml and inventory of Kolla-Ansible, and asks for addresse
   expect(new Set(critical)).toEqual(new Set(['spec.missing-address', 'spec.vip-not-on-balancers']));
   expect(out).toMatch(/cluster\.yaml:\d+: the address/);
   expect(out).toContain(`${globals}:9:1: enable_magnum: this version does not deploy it`);
-  expect(cluster?.services).toHaveProperty('octavia');
+  expect(cluster?.services['octavia']).toMatchObject({ amphora: true });
+  expect(cluster?.services).toHaveProperty('radosgw');
   expect(out).toContain(`${globals}:12:1: not taken over: octavia_keystone_password`);
   expect(out).toContain('OS27 Images on one host');
   expect(out).not.toContain('designate');

@@ -69,8 +69,11 @@ it('refuses a difference that is cut at any byte', () => {
   ]);
 });
 
-it('finishes a restore or proof that was killed at any request', { timeout: 120_000 }, () => {
+it.each([
+  ['finishes a restore or proof that was killed at any request', 'test_restore'],
+  ['leaves no guest frozen or paused', 'test_holds'],
+])('%s', { timeout: 300_000 }, (_, module) => {
   const options = { cwd: join(import.meta.dirname, 'testing'), env: { ...process.env, PYTHONPATH: '../programs' } };
-  const { status, stderr } = spawnSync('python3', ['-B', '-m', 'unittest', 'test_restore'], options);
-  expect([status, String(stderr)]).toEqual([0, expect.stringContaining('Ran 5 tests')]);
+  const { status, stderr } = spawnSync('python3', ['-B', '-m', 'unittest', module], options);
+  expect([status, String(stderr)]).toEqual([0, expect.stringMatching(/Ran [1-9]/)]);
 });

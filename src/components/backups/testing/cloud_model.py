@@ -1,4 +1,4 @@
-"""A small model of the OpenStack APIs, for interrupting a restore at every request. It proves nothing about the APIs."""
+"""A model of the OpenStack APIs, for interrupting a restore at every request. It proves nothing about the APIs."""
 import copy
 import uuid
 from typing import Any
