@@ -59,6 +59,7 @@ class Agents:
                     agent.wait(30)
                 except subprocess.TimeoutExpired:
                     agent.kill()
+                agent.stdout.close()
                 if sys.exc_info()[0] is Failure:
                     check()
 

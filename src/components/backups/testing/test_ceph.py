@@ -99,7 +99,7 @@ class CephTest(Bench):
         self.assertEqual(self.snapshots(image), ["snapshot-own", PREFIX + layers[-1]])
         target, copy = self.volume(mib=128)
         self.fill(manifest["disks"][0], target)
-        self.assertEqual(digest("rbd", "export", "--no-progress", copy, "-"), digest("rbd", "export", "--no-progress", image, "-"))
+        self.assertEqual(*(digest("rbd", "export", "--no-progress", each, "-") for each in (copy, image)))
 
     def test_chains_end_and_expire_whole(self) -> None:
         volume, image = self.volume()
