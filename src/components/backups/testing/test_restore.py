@@ -16,9 +16,9 @@ from settings import Failure, Json
 
 SUBNET = {"name": "", "cidr": "192.168.1.0/24", "ip_version": 4, "gateway_ip": "192.168.1.1", "enable_dhcp": True,
           "dns_nameservers": [], "host_routes": [], "ipv6_ra_mode": None, "ipv6_address_mode": None}
-VOLUME = {"id": "00000000-0000-4000-8000-000000000001", "name": "data", "description": None, "size": 1,
-          "volume_type": "gone", "metadata": {}, "bootable": True, "properties": {"os_type": "linux"},
-          "delete_on_termination": False}
+VOLUME: Json = {"id": "00000000-0000-4000-8000-000000000001", "name": "data", "description": None, "size": 1,
+                "volume_type": "gone", "metadata": {}, "bootable": True, "properties": {"os_type": "linux"},
+                "delete_on_termination": False}
 DISK = {"bus": "virtio", "device": "disk", "bytes": 1 << 30, "volume": None}
 MANIFEST: Json = {
     "backup": "b1", "id": "old", "name": "web", "project": {"id": "p1", "name": "shop", "domain": "Default"},
