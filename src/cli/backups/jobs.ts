@@ -21,7 +21,7 @@ export const runCommand = command<NoFlags, [string]>({
   run: async (call, spec) => runJob(call, spec, { command: 'run', request: {} }),
 });
 
-export const proveCommand = command<NoFlags & { readonly instance?: string }, [string]>({
+export const proveCommand = command<{ readonly instance?: string }, [string]>({
   brief: 'Restore a backup on an isolated network and boot it',
   usage: '[--instance NAME] [--lab] [SPEC]',
   description: [
@@ -35,7 +35,7 @@ export const proveCommand = command<NoFlags & { readonly instance?: string }, [s
   run: async (call, spec) => runJob(call, spec, { command: 'prove', request: { instance: call.flags.instance } }),
 });
 
-export async function runJob(call: Call<NoFlags>, spec: string, job: Omit<flows.BackupJob, 'say'>): Promise<number> {
+export async function runJob(call: Call<object>, spec: string, job: Omit<flows.BackupJob, 'say'>): Promise<number> {
   return withBackups(call, spec, async (input, { backupJobFlow, jobText }) => {
     const result = await backupJobFlow(input, { ...job, say: (line) => call.world.stderr.write(`${line}\n`) });
     return { ok: result.errors.length === 0, json: result, text: jobText(result) };
@@ -49,7 +49,7 @@ interface Outcome {
 }
 
 export async function withBackups(
-  call: Call<NoFlags>,
+  call: Call<object>,
   spec: string,
   act: (input: RunInput, modules: typeof flows & typeof texts) => Promise<Outcome>,
 ): Promise<number> {

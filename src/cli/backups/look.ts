@@ -24,7 +24,7 @@ export const statusCommand = command<NoFlags, [string]>({
     }),
 });
 
-export const listCommand = command<NoFlags & { readonly name?: string }, [string]>({
+export const listCommand = command<{ readonly name?: string }, [string]>({
   brief: 'List the backups in the repository',
   usage: '[--name NAME] [--lab] [SPEC]',
   description:

@@ -2,7 +2,6 @@
 import { HastackError } from '../../model/error.ts';
 import type { RestoreRequest } from '../../model/scheduled-backups.ts';
 import { command } from '../command.ts';
-import type { GlobalFlags } from '../command.ts';
 import { word } from '../guest-image.ts';
 import { specArgument } from '../spec-argument.ts';
 import { runJob } from './jobs.ts';
