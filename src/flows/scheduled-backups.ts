@@ -48,7 +48,7 @@ export async function backupJobFlow(input: RunInput, { command, request, say }: 
       shown += progress.length;
       if (!state.startsWith('activ')) {
         await run(sh`rm -f ${log}`);
-        return answerOf<JobResult>(lines.at(-1), `${unit} on ${session.host} ended without a result`);
+        return answerOf(lines.at(-1), `${unit} on ${session.host} ended without a result`) as JobResult;
       }
       await input.clock.sleep(POLL_MS, input.signal);
     }
@@ -57,12 +57,12 @@ export async function backupJobFlow(input: RunInput, { command, request, say }: 
 
 async function ask<T>({ signal }: RunInput, session: Session, command: string): Promise<T> {
   const result = await session.run({ text: `${SCHEDULER} ${command}`, timeout: 600 }, signal);
-  return answerOf<T>(result.stdout.trim().split('\n').at(-1), `${session.host}: ${lastWords(result)}`);
+  return answerOf(result.stdout.trim().split('\n').at(-1), `${session.host}: ${lastWords(result)}`) as T;
 }
 
-function answerOf<T>(line: string | undefined, otherwise: string): T {
+function answerOf(line: string | undefined, otherwise: string): unknown {
   if (line?.startsWith('{') !== true) throw refused(otherwise);
-  const answer = JSON.parse(line) as T & { readonly error?: string; readonly busy?: boolean };
+  const answer = JSON.parse(line) as { readonly error?: string; readonly busy?: boolean };
   if (answer.error === undefined) return answer;
   if (answer.busy !== true) throw refused(answer.error, 'Correct that, then run the command again.');
   throw new HastackError({ code: 'lock-held', message: answer.error, hint: 'Run the command again afterwards.' });

@@ -138,7 +138,7 @@ describe.skipIf(TWINS === undefined)('scheduled backups', { timeout: 90 * MINUTE
     const sums = new Map<string, string>();
     for (const snapshot of await leftInCeph())
       sums.set(/volume-(.{36})@/.exec(snapshot)?.[1] ?? '', await checksum(snapshot));
-    expect([...sums.keys()].toSorted()).toEqual(['archive', 'data', 'root'].map((name) => state.ids[name]).toSorted());
+    expect(new Set(sums.keys())).toEqual(new Set(['archive', 'data', 'root'].map((name) => state.ids[name])));
 
     const key = await readFile(tenantFile(lab, 'key'));
     await deployAnew();
