@@ -41,11 +41,14 @@ export async function transferDisk(work: Transfer, disk: OpenDisk): Promise<stri
 
 async function createVolume(work: Transfer, disk: OpenDisk): Promise<string> {
   const { plan, signal } = work;
+  const imageRef = await imageOf(work, disk);
+  const image = await work.admin.request<{ readonly size: number }>('image', { path: `/images/${imageRef}`, signal });
   const volume = {
     name: nameOf(work, disk),
     description: marksFor(work, disk.key).description,
-    size: Math.ceil(disk.bytes / 2 ** 30),
-    imageRef: await imageOf(work, disk),
+    // The qcow2 image of a full disk is larger than the disk, and Cinder refuses a volume smaller than its image.
+    size: Math.ceil(Math.max(disk.bytes, image.size) / 2 ** 30),
+    imageRef,
     ...(plan.volumeType && { volume_type: plan.volumeType.id }),
   };
   work.tell(`${disk.key}: creating a volume of ${volume.size} GiB`);
