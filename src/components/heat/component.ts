@@ -8,7 +8,6 @@ import { sh } from '../../remote/shell.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { keystoneDomain, keystoneRole, keystoneRoleAssignment, keystoneUser } from '../../resources/keystone.ts';
 import { runOnce } from '../../resources/run.ts';
-import { unit } from '../../resources/unit.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { adminAuth } from '../oslo/admin.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
@@ -17,8 +16,9 @@ import { schema } from '../oslo/db-sync.ts';
 import { apiRule, workerRule } from '../oslo/failure.ts';
 import { purgeTimer } from '../oslo/purge.ts';
 import { CA_FILE, locks } from '../oslo/sections.ts';
-import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
+import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
+import { groupedUnit } from '../oslo/daemons.ts';
 import {
   APIS,
   DOMAIN_SECRET,
@@ -27,7 +27,6 @@ import {
   STACK_DOMAIN,
   STACK_DOMAIN_ADMIN,
   apiEndpoint,
-  apiIni,
   heatConf,
 } from './config.ts';
 
@@ -108,29 +107,8 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       ],
       notifies: NOTIFIES,
     }),
-    ...APIS.flatMap((api) => {
-      const ini = `/etc/heat/${api.unit}-uwsgi.ini`;
-      const notifies = [`unit:${api.unit}` as const];
-      return [
-        configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx, api), notifies }),
-        configFile(ctx, {
-          path: `/etc/systemd/system/${api.unit}.service.d/hastack.conf`,
-          overrideAs: `${api.unit}.service`,
-          format: 'systemd',
-          tree: uwsgiUnit({ name: api.unit, ini, shared: true }),
-          notifies,
-        }),
-        unit(api.unit, { group: api.unit }),
-      ];
-    }),
-    configFile(ctx, {
-      path: `/etc/systemd/system/${ENGINE}.service.d/hastack.conf`,
-      overrideAs: `${ENGINE}.service`,
-      format: 'systemd',
-      tree: workerUnit(),
-      notifies: [`unit:${ENGINE}`],
-    }),
-    unit(ENGINE, { group: ENGINE }),
+    ...APIS.flatMap((api) => [wsgiIni(ctx, api), ...groupedUnit(ctx, api.unit, wsgiUnit(api))]),
+    ...groupedUnit(ctx, ENGINE, workerUnit()),
   ];
 }
 
