@@ -22,7 +22,11 @@ const ROUTES: readonly (readonly [string, Handler])[] = [
     `PUT /image/v2/images/${ID}/file`,
     (asked, id = '') => {
       if (asked.raw.length === 0) throw new Refusal(400, 'no data');
-      Object.assign(one(asked, 'images', id), { status: 'active', size: asked.raw.length, head: asked.raw.toString('latin1', 0, 13) });
+      Object.assign(one(asked, 'images', id), {
+        status: 'active',
+        size: asked.raw.length,
+        head: asked.raw.toString('latin1', 0, 13),
+      });
       return { status: 204 };
     },
   ],
