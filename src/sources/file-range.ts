@@ -1,6 +1,6 @@
 // A file, a block device or a member of an uncompressed archive, read where it is. Nothing here opens one for writing.
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { createReadStream, readdirSync, statSync } from 'node:fs';
 import { lstat, open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { badSource, isPlainFileName } from '../model/source-vm.ts';
@@ -92,6 +92,11 @@ export async function digestOf(
     progress(stream.bytesRead / size);
   }
   return hash.digest('hex');
+}
+
+/** Bytes that the files of a directory take, without their holes. */
+export function spaceUsed(directory: string): number {
+  return readdirSync(directory).reduce((sum, name) => sum + statSync(join(directory, name)).blocks * 512, 0);
 }
 
 function unreadable(file: string, error: unknown): never {

@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, rmSync, utimesSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { systemClock } from '../../lib/system-clock.ts';
 import { systemRandom } from '../../lib/system-random.ts';
 import { httpClient } from '../../net/http.ts';
@@ -30,6 +30,7 @@ beforeEach(async () => {
   imagesInCeph = true;
 });
 afterEach(async () => {
+  vi.unstubAllEnvs();
   await cloud.close();
   for (const each of [directory, stateRoot]) rmSync(each, { recursive: true });
 });
@@ -147,6 +148,19 @@ it('uploads nothing of a disk that is written to while it is copied', async () =
   const tell = (): void => utimesSync(join(directory, 'vm-100-disk-1.qcow2'), 1, 1);
   await expect(runImport({ ...(await placeOf()), tell }, requestOf(), await planned())).rejects.toThrow('have changed');
   expect(rowsOf('images')).toEqual([]);
+});
+
+it('uploads what a stand-in for virt-v2v has read through the overlays, and converts only once', async () => {
+  vi.stubEnv('PATH', `${join(import.meta.dirname, 'testing/bin')}:${process.env['PATH']}`);
+  source = ovaVm(directory);
+  cloud.fail(/POST .*\/volumes/, 1);
+  await expect(imported()).rejects.toThrow('broken for the test');
+  await imported();
+  expect(rowsOf('images')).toMatchObject([
+    { head: 'web-disk1.vmd', hw_disk_bus: 'virtio', hw_vif_model: 'e1000', hw_firmware_type: 'uefi' },
+    { head: 'web-disk2.vmd' },
+  ]);
+  expect([told.filter((each) => each.startsWith('virt-v2v')), leftHere()]).toEqual([['virt-v2v: Finishing off'], '']);
 });
 
 it('verifies the manifest of an OVA', async () => {

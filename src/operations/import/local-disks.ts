@@ -1,5 +1,6 @@
 // The copies of a VM's disks on this machine, ready for upload. Each is made once: a later run finds it complete, or not at all.
 import { join } from 'node:path';
+import type { Clock } from '../../model/clock.ts';
 import { badSource } from '../../model/source-vm.ts';
 import { digestOf } from '../../sources/file-range.ts';
 import { filledOnce } from '../../store/imports.ts';
@@ -12,6 +13,7 @@ import { convertGuest } from './virt-v2v.ts';
 
 export interface LocalWork extends Pick<Copy, 'format' | 'signal'> {
   readonly source: Source;
+  readonly clock: Clock;
   readonly plan: ImportPlan;
   readonly record: ImportRecord;
   readonly tell: (message: string) => void;
@@ -23,12 +25,12 @@ export interface LocalWork extends Pick<Copy, 'format' | 'signal'> {
 
 /** Resolves with the directory of virt-v2v's output. */
 export async function convertedGuest(work: LocalWork): Promise<string> {
-  const { source, plan, format, tell, signal } = work;
+  const { source, plan, format, clock, tell, signal } = work;
   return filledOnce(work.record, 'guest', async (path) => {
     // oxlint-disable-next-line no-await-in-loop
     for (const disk of source.disks) await verify(work, disk);
-    const progress = work.begin('converting the guest');
-    await convertGuest(source.disks, { path, format, firmware: plan.firmware, progress, tell, signal });
+    tell('converting the guest');
+    await convertGuest(source.disks, { path, format, firmware: plan.firmware, clock, tell, signal });
     await work.requireUnchanged();
   });
 }
