@@ -66,11 +66,14 @@ export function pick<T extends Named>(
   { kind, wanted }: { readonly kind: string; readonly wanted: string },
   usable: (each: T) => boolean = () => true,
 ): T {
-  const named = found.filter((each) => each.name === wanted && usable(each));
-  const one = found.find(({ id }) => id === wanted) ?? (named.length === 1 ? named[0] : undefined);
+  const namesakes = found.filter((each) => each.name === wanted && usable(each));
+  const one = found.find(({ id }) => id === wanted) ?? (namesakes.length === 1 ? namesakes[0] : undefined);
   if (one !== undefined) return one;
-  if (named.length > 1)
-    throw refused(`there is more than one ${kind} ${wanted}`, `give its id: ${named.map(({ id }) => id).join(', ')}`);
+  if (namesakes.length > 1)
+    throw refused(
+      `there is more than one ${kind} ${wanted}`,
+      `give its id: ${namesakes.map(({ id }) => id).join(', ')}`,
+    );
   const names = found.filter(usable).map(({ name }) => name);
   const others = names.length === 0 ? 'create it first' : `there are: ${names.toSorted().slice(0, 20).join(', ')}`;
   throw refused(`there is no ${kind} ${wanted}`, `${others}${names.length > 20 ? ', …' : ''}`);
@@ -99,8 +102,8 @@ export async function flavorFor(
   const choose = 'choose one with --flavor NAME; to list them: hastack openstack -- flavor list --all';
   if (flavor === undefined) {
     if (size === undefined) throw refused('a disk image does not say which flavor it needs', choose);
-    const disk = diskGiB === 0 ? '' : ` and a disk of ${diskGiB} GiB`;
-    throw refused(`no plain public flavor has ${size.vcpus} vCPU and ${size.memoryMiB} MiB${disk}`, choose);
+    const andDisk = diskGiB === 0 ? '' : ` and a disk of ${diskGiB} GiB`;
+    throw refused(`no plain public flavor has ${size.vcpus} vCPU and ${size.memoryMiB} MiB${andDisk}`, choose);
   }
   const { vcpus, ram, disk } = flavor;
   if (disk < diskGiB)

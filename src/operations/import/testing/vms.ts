@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const DISK_BYTES = 4 * 2 ** 20;
+const DISK_BYTES = 4 * 2 ** 20;
 
 export function sample(name: string): string {
   return readFileSync(join(import.meta.dirname, name), 'utf8');
