@@ -87,5 +87,9 @@ function scratchesOf({ id, workDirs }: ImportRecord): readonly string[] {
 
 async function sync(path: string): Promise<void> {
   const file = await open(path);
-  await file.sync().finally(async () => file.close());
+  try {
+    await file.sync();
+  } finally {
+    await file.close();
+  }
 }

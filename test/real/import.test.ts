@@ -83,7 +83,7 @@ describe.skipIf(TWINS === undefined)('hastack instance import', { timeout: 60 * 
     floating = String(ip['floating_ip_address']);
   }, 60 * MINUTES);
 
-  beforeEach(() => void mkdirSync(directory));
+  beforeEach(() => mkdirSync(directory));
 
   afterEach(async () => {
     rmSync(directory, { recursive: true });

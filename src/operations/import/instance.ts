@@ -90,7 +90,8 @@ export async function createInstance(
 }
 
 export async function built(scope: ImportScope, id: string): Promise<Imported> {
-  return waitFor<Imported, Server>(scope, { kind: 'instance', id, deadlineMs: BUILD_MS }, (server) => {
+  return waitFor<Imported>(scope, { kind: 'instance', id, deadlineMs: BUILD_MS }, (found) => {
+    const server = found as Server | undefined;
     if (server === undefined || server.status === 'ERROR')
       throw new HastackError({
         code: 'apply-failed',

@@ -86,10 +86,10 @@ export function failedToBuild(server: Server): boolean {
 }
 
 /** `judge` is given undefined once the object is gone. */
-export async function waitFor<T, O extends Found = Found>(
+export async function waitFor<T>(
   { admin, clock, signal }: ImportScope,
   { kind, id, deadlineMs }: { readonly kind: Kind; readonly id: string; readonly deadlineMs: number },
-  judge: (object: O | undefined) => Probed<T>,
+  judge: (object: Found | undefined) => Probed<T>,
 ): Promise<T> {
   const { service, key } = OWNED_KINDS[kind];
   return waitUntil({
@@ -100,12 +100,12 @@ export async function waitFor<T, O extends Found = Found>(
     ...(signal && { signal }),
     probe: async () => {
       const answer = await admin
-        .request<Readonly<Record<string, O>>>(service, callFor({ kind, id, signal }))
+        .request<Readonly<Record<string, Found>>>(service, callFor({ kind, id, signal }))
         .catch((error: unknown) => {
           if (!isStatus(error, 404)) throw error;
           return undefined;
         });
-      return judge(key === undefined ? (answer as O | undefined) : answer?.[key]);
+      return judge(key === undefined ? (answer as Found | undefined) : answer?.[key]);
     },
   });
 }
