@@ -30,6 +30,7 @@ import {
   apiIni,
   heatConf,
 } from './config.ts';
+import { heatDeparture } from './departure.ts';
 
 const ENGINE = 'heat-engine';
 const CONF = '/etc/heat/heat.conf';
@@ -78,6 +79,7 @@ export default component({
     ...APIS.map(({ title, ...api }) => answersOnHost(ctx, title, api)),
     workerHealth(ctx, 'Heat engine', ENGINE),
   ],
+  departure: heatDeparture,
   failure: ({ cluster, vipOf }) => [
     apiRule(
       { cluster },

@@ -1,0 +1,277 @@
+// `host remove` on a cloud in memory, killed at every event of its journal. The deployment of the smaller cluster is left out:
+// apply.test.ts kills that.
+import { readFileSync } from 'node:fs';
+import { setImmediate as turn } from 'node:timers/promises';
+import { describe, expect, it, vi } from 'vitest';
+import { COMPONENTS } from '../../src/components/registry.gen.ts';
+import type { DeployOptions } from '../../src/flows/apply.ts';
+import { removeHostFlow } from '../../src/flows/remove-host.ts';
+import type { HostRemoval } from '../../src/flows/remove-host.ts';
+import { fakeClock } from '../../src/lib/fake-clock.ts';
+import { systemRandom } from '../../src/lib/system-random.ts';
+import type { Cluster } from '../../src/model/cluster.ts';
+import type { HastackError } from '../../src/model/error.ts';
+import type { RunEvent } from '../../src/model/event.ts';
+import type { ApiCall } from '../../src/openstack/session.ts';
+import { leaversOf } from '../../src/operations/remove/departures.ts';
+import { clusterContext } from '../../src/phases/context.ts';
+import { clusterComponents, desiredState } from '../../src/phases/desired.ts';
+import { FakeTransport } from '../../src/remote/fake.ts';
+import type { FakeHandler } from '../../src/remote/fake.ts';
+import { checkSpec, requireResolved } from '../../src/spec/check.ts';
+import { withoutHost } from '../../src/spec/without-host.ts';
+import { fakeIdentity } from '../support/fake-identity.ts';
+import { HOSTS, SPEC, ShrinkingCloud } from '../support/shrinking-cloud.ts';
+
+const now = vi.hoisted(() => ({
+  run: {},
+  desk: {},
+  power: 'off',
+  refusals: [] as object[],
+  deploy: (): void => undefined,
+}));
+vi.mock('../../src/phases/run.ts', () => ({
+  withRun: async (_input: unknown, act: (run: unknown) => Promise<unknown>) => act(now.run),
+  renewIdentity: async (run: unknown) => run,
+}));
+vi.mock('../../src/phases/desired.ts', async (original) => ({
+  ...(await original<object>()),
+  desiredOf: () => undefined,
+}));
+vi.mock('../../src/engine/plan.ts', () => ({
+  planCluster: async () => ({ plan: { changes: [], refusals: now.refusals } }),
+}));
+vi.mock('../../src/phases/cloud-desk.ts', () => ({ openDesk: () => now.desk }));
+vi.mock('../../src/phases/host-power.ts', () => ({ hostPower: async () => new Map([['srv1', now.power]]) }));
+vi.mock('../../src/flows/apply.ts', () => ({
+  deploy: async (_run: unknown, _connections: unknown, { complete }: DeployOptions) => {
+    now.deploy();
+    await complete?.();
+    return { ok: true };
+  },
+}));
+
+const clusterOf = (text: string): Cluster => requireResolved(checkSpec(text, 'cluster.yaml'));
+
+function contextOf(cluster: Cluster) {
+  const deployed = clusterComponents(cluster, COMPONENTS);
+  const boards = new Map(cluster.hosts.map(({ name }) => [name, 'secret']));
+  return { cluster, deployed, identity: { ...fakeIdentity(cluster, deployed), boards } };
+}
+
+const context = contextOf(clusterOf(SPEC));
+const desired = desiredState(context.cluster, context.deployed, context.identity);
+const after = { cluster: clusterOf(withoutHost(SPEC, 'srv1').text) };
+
+interface Options {
+  /** As kill -9: after this event nothing reaches the cloud any more. */
+  readonly killAt?: number;
+  readonly away?: readonly string[];
+  readonly isOff?: boolean;
+  readonly confirm?: (removal: HostRemoval) => Promise<void>;
+  readonly onEvent?: (event: RunEvent) => void;
+}
+
+async function remove(cloud: ShrinkingCloud, options: Options = {}) {
+  const { killAt = Infinity, away = [], isOff = false, confirm = async () => undefined } = options;
+  const [clock, killed] = [fakeClock(), new AbortController()];
+  const transport = new FakeTransport(
+    new Map(HOSTS.map((host): [string, FakeHandler] => [host, (script) => cloud.answer(host, script)])),
+  );
+  for (const host of away) transport.cut(host);
+  let events = 0;
+  const emit = (event: RunEvent): void => {
+    options.onEvent?.(event);
+    if ((events += 1) !== killAt) return;
+    transport.cutAll();
+    killed.abort();
+  };
+  const { signal } = killed;
+  const input = { cluster: context.cluster, command: 'host remove', stateRoot: '', clock, random: systemRandom, emit };
+  const request = async (_service: string, call: ApiCall): Promise<unknown> => (
+    signal.throwIfAborted(),
+    cloud.nova.answer(call)
+  );
+  now.run = { input, context, desired, engine: { ...input, transport, signal } };
+  now.desk = {
+    clock,
+    signal,
+    close: () => undefined,
+    loggedIn: async (act: (session: object) => unknown) => act({ request, has: () => true }),
+  };
+  now.deploy = () => (signal.throwIfAborted(), cloud.deploy());
+  const progress = { ended: false };
+  const outcome = removeHostFlow(input, { host: 'srv1', after, isOff, confirm })
+    .then(
+      () => undefined,
+      (error: unknown) => error as HastackError,
+    )
+    .finally(() => (progress.ended = true));
+  while (!progress.ended) await (clock.sleepers > 0 ? clock.advance(2000) : turn());
+  return { error: await outcome, events, connected: transport.connected() };
+}
+
+function expectGone(cloud: ShrinkingCloud): void {
+  expect(cloud.violations).toEqual([]);
+  expect(Object.entries(cloud.members).filter(([, hosts]) => hosts.has('srv1'))).toEqual([]);
+  expect([...cloud.osds.keys()]).toEqual(HOSTS.slice(1));
+  expect([...cloud.nova.records]).toEqual(HOSTS.slice(1).flatMap((host) => [`nova-${host}`, `agent-${host}`]));
+  expect(cloud.volumes).toEqual([]);
+  expect(cloud.deployed).toBe(true);
+}
+
+describe('a server with every role', () => {
+  it('is drained, then leaves one quorum after the other', async () => {
+    const cloud = new ShrinkingCloud();
+    expect(await remove(cloud)).toMatchObject({ error: undefined, connected: [] });
+    expectGone(cloud);
+    expect(cloud.did.slice(0, 4)).toEqual([
+      'os-migrateLive web',
+      'migrate desktop',
+      'confirmResize desktop',
+      'stop srv1 pacemaker',
+    ]);
+    expect(cloud.nova.guests.map(({ status }) => status)).toEqual(['ACTIVE', 'SHUTOFF', 'ACTIVE']);
+    const quorums = cloud.did.filter((each) =>
+      /(etcd|rabbitmq(-server)?|ceph-mon(@srv1)?)( forgets srv1)?$/.test(each),
+    );
+    expect(quorums.map((each) => each.startsWith('stop'))).toEqual([true, false, true, false, true, false]);
+    expect([...cloud.stopped].filter((each) => /chrony|firewall|journald|openvswitch/.test(each))).toEqual([]);
+  });
+
+  it("takes OVN's fifth member along, since four would survive no more than three", async () => {
+    const cloud = new ShrinkingCloud();
+    await remove(cloud);
+    expect([...cloud.members.OVN_Southbound]).toEqual(['srv2', 'srv3', 'srv4']);
+    expect([...cloud.stopped].filter((each) => !each.startsWith('srv1 ')).toSorted()).toEqual([
+      'srv5 ovn-central',
+      'srv5 ovn-northd',
+      'srv5 ovn-ovsdb-server-nb',
+      'srv5 ovn-ovsdb-server-sb',
+    ]);
+  });
+
+  it('is removed by a second run, wherever the first was killed', { timeout: 600_000 }, async () => {
+    const { events } = await remove(new ShrinkingCloud());
+    expect(events).toBeGreaterThan(60);
+    for (let killAt = 1; killAt <= events; killAt += 1) {
+      const cloud = new ShrinkingCloud();
+      await remove(cloud, { killAt });
+      expect((await remove(cloud)).error, `killed at event ${killAt}`).toBeUndefined();
+      expectGone(cloud);
+      expect(cloud.nova.guests.map(({ status }) => status)).toEqual(['ACTIVE', 'SHUTOFF', 'ACTIVE']);
+    }
+  });
+
+  it('changes nothing when it is removed again, though the others have not recovered yet', async () => {
+    const cloud = new ShrinkingCloud();
+    await remove(cloud);
+    const did = [...cloud.did];
+    cloud.healthy = false;
+    expect((await remove(cloud)).error).toBeUndefined();
+    expect(cloud.did).toEqual(did);
+  });
+
+  it('keeps its member of a quorum while another member has failed', async () => {
+    const cloud = new ShrinkingCloud();
+    const onEvent = (): void => void (cloud.stopped.has('srv1 pacemaker') && cloud.stopped.add('srv3 etcd'));
+    expect((await remove(cloud, { onEvent })).error?.message).toMatch(/members of etcd that stay.*srv3/);
+    expect([cloud.violations, cloud.stopped.has('srv1 etcd')]).toEqual([[], false]);
+  });
+
+  it('is removed when it is off for good and has no instances', async () => {
+    const cloud = new ShrinkingCloud();
+    cloud.powerOff('srv1');
+    cloud.nova.guests = [];
+    cloud.healthy = false;
+    expect((await remove(cloud, { away: ['srv1'], isOff: true })).error).toBeUndefined();
+    expectGone(cloud);
+  });
+});
+
+describe('nothing is changed', () => {
+  const resize = { instance_uuid: 'mail', migration_type: 'resize', source_compute: 'srv1', status: 'finished' };
+  const off = { away: ['srv1'], isOff: true };
+  it.each<[string, (cloud: ShrinkingCloud) => unknown, Options, RegExp]>([
+    ['the operator declines', () => 0, { confirm: async () => Promise.reject(new Error('declined')) }, /declined/],
+    ['the cluster is not healthy', (cloud) => (cloud.healthy = false), {}, /health checks/],
+    ['another host is away', () => 0, { away: ['srv4'] }, /srv4/],
+    ['it does not answer', () => 0, { away: ['srv1'] }, /say --is-off/],
+    ['it answers, but is said to be off', () => 0, { isOff: true }, /not off/],
+    ['its BMC contradicts', () => (now.power = 'on'), off, /BMC says that it is on/],
+    ['it is off with instances', () => 0, off, /has 2 instances.*evacuate/],
+    ['Ceph would be too full', (cloud) => (cloud.cephUsed = 700), {}, /beyond 85%/],
+    [
+      'a pool has more replicas than hosts stay',
+      (cloud) => ['srv4', 'srv5'].map((host) => cloud.osds.delete(host)),
+      {},
+      /3 replicas, and only 2/,
+    ],
+    [
+      'it has a local volume',
+      (cloud) => cloud.volumes.push('own\tsrv1@lvm#lvm\t2'),
+      {},
+      /only srv1 can serve 2 volumes/,
+    ],
+    ['its instances do not fit', (cloud) => (cloud.nova.freeMiB = 512), {}, /do not fit/],
+    [
+      'an instance is suspended',
+      (cloud) => cloud.nova.guests.push({ id: 'nap', status: 'SUSPENDED', host: 'srv1' }),
+      {},
+      /nap.*SUSPENDED/,
+    ],
+    [
+      "an owner's resize is not confirmed",
+      (cloud) => cloud.nova.migrations.push(resize),
+      {},
+      /resize of instance mail waits/,
+    ],
+    [
+      'the smaller cluster would be refused',
+      () => now.refusals.push({ group: 'units:retired', reason: 'srv2 is removed' }),
+      {},
+      /srv2 is removed/,
+    ],
+  ])('when %s', async (_case, arrange, options, reason) => {
+    const cloud = new ShrinkingCloud();
+    arrange(cloud);
+    const { error, connected } = await remove(cloud, options);
+    Object.assign(now, { power: 'off', refusals: [] });
+    expect(`${error?.message} ${error?.hint}`).toMatch(reason);
+    expect([cloud.did, [...cloud.marked], cloud.osds.get('srv1')?.weight, cloud.swiftRounds, connected]).toEqual([
+      [],
+      [],
+      1,
+      2,
+      [],
+    ]);
+  });
+});
+
+describe('the spec alone', () => {
+  function leavers(file: string, host: string, edit = (text: string): string => text) {
+    const text = edit(readFileSync(file, 'utf8'));
+    const before = contextOf(clusterOf(text));
+    const cluster = clusterOf(withoutHost(text, host).text);
+    const shrinking = { host, isOff: false, ctx: clusterContext(before), before: before.deployed, cluster };
+    return leaversOf({ ...shrinking, after: clusterComponents(cluster, COMPONENTS) }).map(({ component }) => component);
+  }
+
+  it.each([
+    ['examples/three-controllers.yaml', 'ctl3', /Galera would have 2 of the 3 members/],
+    ['test/real/specs/three-servers.yaml', 'srv3', /Pacemaker would have 2[^]*Ceph could not keep 3 replicas/],
+    ['test/real/specs/small-cloud.yaml', 'srv1', /only srv1 has/],
+    ['campaigns/pair.yaml', 'srv2', /one of the two disks/],
+  ])('%s refuses %s', (file, host, reason) => {
+    expect(() => leavers(file, host)).toThrow(reason);
+  });
+
+  it('lets the only host go that is not a controller, with its agents', () => {
+    const extra =
+      '  cmp1: { roles: [compute], addresses: { management: 10.10.1.21 }, bmc: { kind: redfish, address: 10.10.9.21 } }';
+    const add = (text: string): string => text.replace('\nhosts:\n', `\nhosts:\n${extra}\n`);
+    expect(leavers('test/real/specs/three-servers.yaml', 'cmp1', add)).toEqual(
+      expect.arrayContaining(['pacemaker-remote', 'nova-compute']),
+    );
+  });
+});
