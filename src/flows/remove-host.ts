@@ -50,33 +50,59 @@ export interface HostRemoval {
   readonly plan: Plan;
 }
 
+/** What a removal uses beside the hosts' shells. */
+export interface Surroundings {
+  readonly openDesk: () => ReturnType<typeof openDesk>;
+  readonly power: () => ReturnType<typeof hostPower>;
+  /** Of the smaller cluster. Changes nothing, here or on the hosts. */
+  readonly plan: (staying: Connections) => Promise<Plan>;
+  readonly deploy: (staying: Connections, complete: () => Promise<void>) => Promise<ApplyResult>;
+}
+
 export async function removeHostFlow(input: RunInput, options: RemoveOptions): Promise<ApplyResult> {
-  const { host, after } = options;
-  requireHost(input, host, `host remove ${host}`);
+  requireHost(input, options.host, `host remove ${options.host}`);
   return withRun(input, async (run) => {
-    const leavers = (isOff: boolean): readonly Leaver[] =>
-      leaversOf({
-        host,
-        isOff,
-        ctx: clusterContext(run.context),
-        before: run.context.deployed,
-        after: clusterComponents(after.cluster, COMPONENTS),
-        cluster: after.cluster,
-      });
-    // What the spec alone refuses needs no host.
-    leavers(options.isOff);
-    const connections = await checkReachable(run.engine, run.desired.hosts);
-    const desk = openDesk(run);
-    try {
-      await requireReach(run, connections, options);
-      return await remove({ run, connections, host, desk, leavers: leavers(!connections.sessions.has(host)) }, options);
-    } finally {
-      await Promise.all([connections.close(), desk?.close()]);
-    }
+    const smaller = { ...run.input, ...options.after };
+    return removeHost(run, options, {
+      openDesk: () => openDesk(run),
+      power: async () => hostPower(run),
+      plan: async (staying) => {
+        const wish = identityWish(smaller, clusterComponents(smaller.cluster, COMPONENTS), NO_RENEWAL);
+        return (await planCluster(run.engine, desiredOf(wish, keptIdentity(wish, run.keeper), undefined), staying))
+          .plan;
+      },
+      deploy: async (staying, complete) =>
+        deploy(await renewIdentity({ ...run, input: smaller }, NO_RENEWAL), staying, { complete }),
+    });
   });
 }
 
-async function requireReach(run: Run, { unreachable }: Connections, { host, isOff }: RemoveOptions): Promise<void> {
+export async function removeHost(run: Run, options: RemoveOptions, around: Surroundings): Promise<ApplyResult> {
+  const { host, isOff, after } = options;
+  // What the spec alone refuses needs no host.
+  const leavers = leaversOf({
+    host,
+    isOff,
+    ctx: clusterContext(run.context),
+    before: run.context.deployed,
+    after: clusterComponents(after.cluster, COMPONENTS),
+    cluster: after.cluster,
+  });
+  const connections = await checkReachable(run.engine, run.desired.hosts);
+  const desk = around.openDesk();
+  try {
+    await requireReach(connections, options, around);
+    return await remove({ run, connections, host, desk, leavers }, options, around);
+  } finally {
+    await Promise.all([connections.close(), desk?.close()]);
+  }
+}
+
+async function requireReach(
+  { unreachable }: Connections,
+  { host, isOff }: RemoveOptions,
+  { power }: Surroundings,
+): Promise<void> {
   const other = [...unreachable].find(([name]) => name !== host);
   if (other !== undefined)
     throw refused(other[1].message, `all hosts but ${host} must answer: bring ${other[0]} back, or replace it`);
@@ -86,15 +112,15 @@ async function requireReach(run: Run, { unreachable }: Connections, { host, isOf
   if (away === undefined) return;
   if (!isOff)
     throw refused(away.message, `power ${host} on, so that it can be drained. If it is off for good, say --is-off`);
-  if ((await hostPower(run)).get(host) === 'on')
+  if ((await power()).get(host) === 'on')
     throw refused(`${host} does not answer, but its BMC says that it is on`, `hastack host power off ${host}`);
 }
 
-async function remove(removing: Removing, { after, confirm }: RemoveOptions): Promise<ApplyResult> {
+async function remove(removing: Removing, { confirm }: RemoveOptions, around: Surroundings): Promise<ApplyResult> {
   const { run, connections, host, leavers } = removing;
   const state = await stages.stateOf(removing);
   const staying = { ...connections, sessions: without(connections.sessions, host), unreachable: new Map() };
-  await confirm(await review(removing, { state, after, staying }));
+  await confirm(await review(removing, state, await around.plan(staying)));
   const silence = new HostSilence(run, host);
   try {
     await locked(removing, { managerStays: true }, async (held) => {
@@ -107,29 +133,21 @@ async function remove(removing: Removing, { after, confirm }: RemoveOptions): Pr
       await stages.leave(held);
       await stages.deleteRecords(held);
     });
-    const smaller = await renewIdentity({ ...run, input: { ...run.input, ...after } }, NO_RENEWAL);
     const complete = async (): Promise<void> => {
       await locked(removing, { managerStays: true }, async (held) =>
         stages.doTasks(held, stages.tasksOf(leavers, 'last')),
       );
-      await forgetAbsence(noteKeepers(smaller, staying.sessions), host);
+      await forgetAbsence(noteKeepers(run, staying.sessions), host);
     };
-    return await deploy(smaller, staying, { complete });
+    return await around.deploy(staying, complete);
   } finally {
     await silence.end(staying.sessions);
   }
 }
 
-interface Review extends Pick<RemoveOptions, 'after'> {
-  readonly state: Awaited<ReturnType<typeof stages.stateOf>>;
-  readonly staying: Connections;
-}
-
-/** Changes nothing, here or on the hosts. */
-async function review(removing: Removing, { state, after, staying }: Review): Promise<HostRemoval> {
+/** Changes nothing. */
+async function review(removing: Removing, state: stages.HostState, plan: Plan): Promise<HostRemoval> {
   const { run, host, leavers, desk } = removing;
-  const wish = identityWish({ ...run.input, ...after }, clusterComponents(after.cluster, COMPONENTS), NO_RENEWAL);
-  const { plan } = await planCluster(run.engine, desiredOf(wish, keptIdentity(wish, run.keeper), undefined), staying);
   const drains = stages.tasksOf(leavers, 'drain');
   const blocked = ({ group }: Plan['refusals'][number]): boolean => !drains.some(({ unblocks }) => unblocks === group);
   const [refusal] = plan.refusals.filter(blocked);

@@ -1,6 +1,6 @@
-// `hastack restart` with the real engine on hosts in memory, killed at every event.
+// `hastack restart` with the real engine on hosts in memory, killed at every step.
 import { setImmediate as turn } from 'node:timers/promises';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { fakeCluster, fakeKinds } from '../../test/support/fake-kinds.ts';
 import { FakeWorld } from '../../test/support/fake-world.ts';
 import { sampleCluster } from '../../test/support/sample-cluster.ts';
@@ -12,34 +12,44 @@ import type { RunEvent } from '../model/event.ts';
 import { applyPhase } from '../phases/apply.ts';
 import type { Run } from '../phases/run.ts';
 import { FakeTransport } from '../remote/fake.ts';
-import { restartFlow } from './restart.ts';
-
-const now = vi.hoisted(() => ({ run: {} }));
-vi.mock('../phases/run.ts', () => ({
-  withRun: async (_input: unknown, act: (run: unknown) => unknown) => act(now.run),
-}));
-vi.mock('../phases/cluster-lock.ts', () => ({
-  lockCluster: async () => ({ lost: new AbortController().signal, release: () => 0 }),
-}));
-vi.mock('../phases/state-copy.ts', () => ({ copyState: async () => undefined }));
+import type { FakeHandler } from '../remote/fake.ts';
+import { restartService } from './restart.ts';
 
 const HOSTS = ['ctl1', 'ctl2', 'ctl3'];
+
+function withLocks(world: FakeWorld): ReadonlyMap<string, FakeHandler> {
+  return new Map(
+    [...world.handlers()].map(([host, handler]): [string, FakeHandler] => [
+      host,
+      (script, signal) => {
+        const stdout = /echo (taken|renewed|released)/.exec(script.text)?.[1];
+        return stdout === undefined ? handler(script, signal) : { code: 0, stdout, stderr: '' };
+      },
+    ]),
+  );
+}
 
 /** Without a service it applies. */
 async function run(
   world: FakeWorld,
   { service, killAt, limit }: { service?: string; killAt?: number; limit?: string[] } = {},
 ) {
-  const [clock, transport, killed] = [fakeClock(), new FakeTransport(world.handlers()), new AbortController()];
+  const [clock, transport, killed] = [fakeClock(), new FakeTransport(withLocks(world)), new AbortController()];
   let events = 0;
-  const emit = (_event: RunEvent): void => void ((events += 1) === killAt && [transport.cutAll(), killed.abort()]);
+  const emit = ({ event }: RunEvent): void => {
+    if (!['member-step', 'member-healthy', 'change-finished'].includes(event) || (events += 1) !== killAt) return;
+    transport.cutAll();
+    killed.abort();
+  };
   const input = { cluster: sampleCluster(), command: '', stateRoot: '', clock, random: systemRandom, emit };
   const engine = { ...input, transport, kinds: fakeKinds, signal: killed.signal };
-  now.run = { input, engine, desired: fakeCluster(HOSTS), context: { cluster: input.cluster, deployed: [] } };
+  const context = { cluster: input.cluster, deployed: [] };
+  const state = { secrets: '/nonexistent' };
+  const opened = { input, engine, desired: fakeCluster(HOSTS), context, state } as unknown as Run;
   const work =
     service === undefined
-      ? applyPhase(now.run as Run, await checkReachable(engine, HOSTS))
-      : restartFlow({ ...input, ...(limit && { limit }) }, { service, confirm: async () => undefined });
+      ? applyPhase(opened, await checkReachable(engine, HOSTS))
+      : restartService(opened, { service, confirm: async () => undefined }, limit);
   const progress = { ended: false };
   const outcome = work
     .then(
@@ -96,9 +106,10 @@ describe('a restart', () => {
 
   it.each(['galera', 'keystone'])(
     'of %s is finished by a second run, wherever it was killed',
-    { timeout: 300_000 },
+
     async (service) => {
       const { events } = await run((await deployed()).world, { service });
+      expect(events).toBeGreaterThan(5);
       for (let killAt = 1; killAt <= events; killAt += 1) {
         const { world, restarted } = await deployed();
         await run(world, { service, killAt });

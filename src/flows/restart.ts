@@ -33,32 +33,39 @@ export interface Turn {
 /** Seconds, as after an apply. */
 const HEALTHY_SECONDS = 180;
 
-export async function restartFlow(input: RunInput, { service, confirm }: RestartOptions): Promise<readonly Turn[]> {
-  const { limit, ...whole } = input;
-  const act = async (run: Run): Promise<readonly Turn[]> => {
-    const all = turnsOf(run, service);
-    const turns = all.filter(({ host }) => limit?.includes(host) !== false);
-    if (turns.length === 0)
-      throw usage(`${service} runs on none of these hosts`, `it runs on ${all.map(({ host }) => host).join(', ')}`);
-    const connections = await checkReachable(run.engine, run.desired.hosts);
-    try {
-      const check = (planned: PlannedCluster): void => requireOnly(all, planned);
-      const planned = await planCluster(run.engine, run.desired, connections);
-      check(planned);
-      await confirm(turns);
-      // What an interrupted run left: until then the cluster is not healthy.
-      if (planned.plan.changes.length > 0) await applyAll(run, connections, check);
-      for (const turn of turns) {
-        // oxlint-disable-next-line no-await-in-loop
-        await restartOn(run, connections, { ...turn, check });
-      }
-      await awaitHealthy(run, connections.sessions, HEALTHY_SECONDS);
-      return turns;
-    } finally {
-      await connections.close();
+export async function restartFlow({ limit, ...input }: RunInput, options: RestartOptions): Promise<readonly Turn[]> {
+  return withRun(input, async (run) => restartService(run, options, limit), {
+    outcome: (turns) => ({ ok: true, changed: turns.length }),
+  });
+}
+
+/** `run` is not limited: the whole cluster must match the spec and be healthy. */
+export async function restartService(
+  run: Run,
+  { service, confirm }: RestartOptions,
+  limit?: readonly string[],
+): Promise<readonly Turn[]> {
+  const all = turnsOf(run, service);
+  const turns = all.filter(({ host }) => limit?.includes(host) !== false);
+  if (turns.length === 0)
+    throw usage(`${service} runs on none of these hosts`, `it runs on ${all.map(({ host }) => host).join(', ')}`);
+  const connections = await checkReachable(run.engine, run.desired.hosts);
+  try {
+    const check = (planned: PlannedCluster): void => requireOnly(all, planned);
+    const planned = await planCluster(run.engine, run.desired, connections);
+    check(planned);
+    await confirm(turns);
+    // What an interrupted run left: until then the cluster is not healthy.
+    if (planned.plan.changes.length > 0) await applyAll(run, connections, check);
+    for (const turn of turns) {
+      // oxlint-disable-next-line no-await-in-loop
+      await restartOn(run, connections, { ...turn, check });
     }
-  };
-  return withRun(whole, act, { outcome: (turns) => ({ ok: true, changed: turns.length }) });
+    await awaitHealthy(run, connections.sessions, HEALTHY_SECONDS);
+    return turns;
+  } finally {
+    await connections.close();
+  }
 }
 
 function turnsOf({ desired, engine }: Run, service: string): readonly Turn[] {

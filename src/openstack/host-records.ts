@@ -18,6 +18,10 @@ export interface HostRecord {
   readonly binary: string;
 }
 
+/**
+ * Deleting either agent of an OVN host deletes its chassis, and the other one then names no host (DeletedChassis in Neutron's
+ * neutron_agent.py). The controller's agent can still be found by its id, the name of the chassis, so it comes last.
+ */
 export async function listHostRecords(
   session: Session,
   kind: HostRecord['kind'],
@@ -26,7 +30,10 @@ export async function listHostRecords(
   const { service, ...call } = HOST_RECORDS[kind];
   if (!session.has(service)) return [];
   const all = await listAll<Omit<HostRecord, 'kind'>>(session, service, call);
-  return all.filter((each) => each.host === host).map(({ id, binary }) => ({ kind, id, host, binary }));
+  return all
+    .filter((each) => each.host === host || each.id === host)
+    .map(({ id, binary }) => ({ kind, id, host, binary }))
+    .toSorted((a, b) => Number(a.id === host) - Number(b.id === host));
 }
 
 export interface HostMigration {

@@ -134,7 +134,7 @@ export async function removeContainer(
   await session.request('object', { method: 'DELETE', path, signal });
 }
 
-/** Of a host that is removed. Listed again first: OVN's two agents of a host go together. Nova refuses while it has instances. */
+/** Of a host that is removed. The record is read again first, and must be that host's. Nova refuses while it has instances. */
 export async function removeHostRecord(session: Session, { kind, id, host }: HostRecord): Promise<void> {
   if (!(await listHostRecords(session, kind, host)).some((each) => each.id === id)) return;
   const { service, key: _key, path, ...version } = HOST_RECORDS[kind];

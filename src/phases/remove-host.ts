@@ -43,7 +43,9 @@ export function tasksOf(leavers: readonly Leaver[], stage: DepartureTask['stage'
 }
 
 /** `stopping`: an earlier run has drained and marked it. */
-export async function stateOf(removing: Removing): Promise<'serving' | 'stopping' | 'off'> {
+export type HostState = 'serving' | 'stopping' | 'off';
+
+export async function stateOf(removing: Removing): Promise<HostState> {
   if (!removing.connections.sessions.has(removing.host)) return 'off';
   const text = sh`[ ! -e ${REMOVED_MARK} ] || echo marked`;
   return (await runOn(workOf(removing), removing.host, { text, timeout: 20 })).trim() === 'marked'

@@ -111,6 +111,20 @@ export class ShrinkingCloud {
     return { code: 0, stdout, stderr: '' };
   }
 
+  /** Differs after every change. */
+  state(): string {
+    const { did, marked, osds, swiftRounds, lacksQueueReplicas, deployed, nova } = this;
+    return JSON.stringify([
+      did.length,
+      marked.size,
+      [...osds],
+      swiftRounds,
+      lacksQueueReplicas,
+      deployed,
+      nova.disabled.size,
+    ]);
+  }
+
   never(happened: boolean, what: string): void {
     if (happened) this.violations.push(what);
   }

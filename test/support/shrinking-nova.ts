@@ -22,14 +22,14 @@ export class ShrinkingNova {
     { id: 'mail', status: 'ACTIVE', host: 'srv2' },
   ];
   readonly migrations: Migration[] = [];
-  /** `nova-srv1`, `agent-srv1` */
+  /** `nova-srv1`; the agents `srv1` and `agent-srv1`, which both lose their host when one is deleted. */
   readonly records: Set<string>;
   freeMiB = 8192;
-  readonly #disabled = new Set<string>();
+  readonly disabled = new Set<string>();
   readonly #cloud: Cloud;
 
   constructor(hosts: readonly string[], cloud: Cloud) {
-    this.records = new Set(hosts.flatMap((host) => [`nova-${host}`, `agent-${host}`]));
+    this.records = new Set(hosts.flatMap((host) => [`nova-${host}`, host, `agent-${host}`]));
     this.#cloud = cloud;
   }
 
@@ -40,7 +40,7 @@ export class ShrinkingNova {
 
   answer({ method = 'GET', path, body }: ApiCall): unknown {
     const [, kind, id = ''] = path.split(/[/?]/);
-    if (method === 'PUT') return this.#disabled.add(id);
+    if (method === 'PUT') return this.disabled.add(id);
     if (method === 'DELETE') return this.#delete(id);
     if (method === 'POST') return this.#act(id, Object.keys(body as object)[0] ?? '');
     if (kind === 'resource_providers') return { total: this.freeMiB, reserved: 0, allocation_ratio: 1, usages: {} };
@@ -60,13 +60,18 @@ export class ShrinkingNova {
           host: each.slice(prefix.length),
           binary: prefix,
           state: 'up',
-          status: this.#disabled.has(each) ? 'disabled' : 'enabled',
+          status: this.disabled.has(each) ? 'disabled' : 'enabled',
         }));
     return {
       servers,
       server: servers.find((each) => each.id === id),
       services: list('nova-'),
-      agents: list('agent-'),
+      agents: [...this.records]
+        .filter((each) => !each.startsWith('nova-'))
+        .map((each) => {
+          const host = each.replace('agent-', '');
+          return { id: each, host: this.records.has(host) && this.records.has(`agent-${host}`) ? host : 'deleted' };
+        }),
       hypervisors: list('nova-').map(({ host }) => ({ id: host, service: { host } })),
       migrations: this.migrations.filter((each) => !id.startsWith('instance_uuid') || id.includes(each.instance_uuid)),
     };
@@ -77,7 +82,7 @@ export class ShrinkingNova {
     if (guest === undefined) throw new Error(`no instance ${id}`);
     const needs = { 'os-migrateLive': 'ACTIVE', migrate: 'SHUTOFF', confirmResize: 'VERIFY_RESIZE' }[action];
     this.#cloud.never(guest.status !== needs, `${action} of ${id}, which is ${guest.status}`);
-    this.#cloud.never(!this.#disabled.has('nova-srv1'), `${action} from a host that takes new instances`);
+    this.#cloud.never(!this.disabled.has('nova-srv1'), `${action} from a host that takes new instances`);
     this.#cloud.did.push(`${action} ${id}`);
     const record = { instance_uuid: id, source_compute: guest.host, uuid: id };
     if (action === 'confirmResize') {
@@ -95,7 +100,7 @@ export class ShrinkingNova {
   }
 
   #delete(id: string): void {
-    const [kind, host = ''] = id.split('-');
+    const [kind, host = id] = id.split('-');
     const unit = kind === 'nova' ? 'nova-compute' : 'ovn-controller';
     this.#cloud.never(!this.#cloud.stopped.has(`${host} ${unit}`), `${id} deleted while it runs, so it comes back`);
     this.#cloud.did.push(`delete ${id}`);

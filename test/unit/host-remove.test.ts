@@ -1,55 +1,26 @@
-// `host remove` on a cloud in memory, killed at every event of its journal. The deployment of the smaller cluster is left out:
+// `host remove` on a cloud in memory, killed after every change that it makes. The deployment of the smaller cluster is left out:
 // apply.test.ts kills that.
 import { readFileSync } from 'node:fs';
 import { setImmediate as turn } from 'node:timers/promises';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { COMPONENTS } from '../../src/components/registry.gen.ts';
-import type { DeployOptions } from '../../src/flows/apply.ts';
-import { removeHostFlow } from '../../src/flows/remove-host.ts';
-import type { HostRemoval } from '../../src/flows/remove-host.ts';
+import { removeHost } from '../../src/flows/remove-host.ts';
+import type { HostRemoval, Surroundings } from '../../src/flows/remove-host.ts';
 import { fakeClock } from '../../src/lib/fake-clock.ts';
 import { systemRandom } from '../../src/lib/system-random.ts';
 import type { Cluster } from '../../src/model/cluster.ts';
 import type { HastackError } from '../../src/model/error.ts';
-import type { RunEvent } from '../../src/model/event.ts';
 import type { ApiCall } from '../../src/openstack/session.ts';
 import { leaversOf } from '../../src/operations/remove/departures.ts';
 import { clusterContext } from '../../src/phases/context.ts';
 import { clusterComponents, desiredState } from '../../src/phases/desired.ts';
+import type { Run } from '../../src/phases/run.ts';
 import { FakeTransport } from '../../src/remote/fake.ts';
 import type { FakeHandler } from '../../src/remote/fake.ts';
 import { checkSpec, requireResolved } from '../../src/spec/check.ts';
 import { withoutHost } from '../../src/spec/without-host.ts';
 import { fakeIdentity } from '../support/fake-identity.ts';
 import { HOSTS, SPEC, ShrinkingCloud } from '../support/shrinking-cloud.ts';
-
-const now = vi.hoisted(() => ({
-  run: {},
-  desk: {},
-  power: 'off',
-  refusals: [] as object[],
-  deploy: (): void => undefined,
-}));
-vi.mock('../../src/phases/run.ts', () => ({
-  withRun: async (_input: unknown, act: (run: unknown) => Promise<unknown>) => act(now.run),
-  renewIdentity: async (run: unknown) => run,
-}));
-vi.mock('../../src/phases/desired.ts', async (original) => ({
-  ...(await original<object>()),
-  desiredOf: () => undefined,
-}));
-vi.mock('../../src/engine/plan.ts', () => ({
-  planCluster: async () => ({ plan: { changes: [], refusals: now.refusals } }),
-}));
-vi.mock('../../src/phases/cloud-desk.ts', () => ({ openDesk: () => now.desk }));
-vi.mock('../../src/phases/host-power.ts', () => ({ hostPower: async () => new Map([['srv1', now.power]]) }));
-vi.mock('../../src/flows/apply.ts', () => ({
-  deploy: async (_run: unknown, _connections: unknown, { complete }: DeployOptions) => {
-    now.deploy();
-    await complete?.();
-    return { ok: true };
-  },
-}));
 
 const clusterOf = (text: string): Cluster => requireResolved(checkSpec(text, 'cluster.yaml'));
 
@@ -63,59 +34,61 @@ const context = contextOf(clusterOf(SPEC));
 const desired = desiredState(context.cluster, context.deployed, context.identity);
 const after = { cluster: clusterOf(withoutHost(SPEC, 'srv1').text) };
 
+type Call = (cloud: ShrinkingCloud) => unknown;
+
 interface Options {
-  /** As kill -9: after this event nothing reaches the cloud any more. */
-  readonly killAt?: number;
+  /** Gets every script and request, as something that can be done to another cloud. */
+  readonly onCall?: (call: Call) => void;
   readonly away?: readonly string[];
   readonly isOff?: boolean;
+  readonly power?: 'on';
+  /** Of the smaller cluster's plan. */
+  readonly refusals?: readonly object[];
   readonly confirm?: (removal: HostRemoval) => Promise<void>;
-  readonly onEvent?: (event: RunEvent) => void;
 }
 
 async function remove(cloud: ShrinkingCloud, options: Options = {}) {
-  const { killAt = Infinity, away = [], isOff = false, confirm = async () => undefined } = options;
-  const [clock, killed] = [fakeClock(), new AbortController()];
+  const { away = [], isOff = false, confirm = async () => undefined } = options;
+  const clock = fakeClock();
+  const call = <T>(act: (on: ShrinkingCloud) => T): T => {
+    const answer = act(cloud);
+    options.onCall?.(act);
+    return answer;
+  };
   const transport = new FakeTransport(
-    new Map(HOSTS.map((host): [string, FakeHandler] => [host, (script) => cloud.answer(host, script)])),
+    new Map(HOSTS.map((host): [string, FakeHandler] => [host, (script) => call((on) => on.answer(host, script))])),
   );
   for (const host of away) transport.cut(host);
-  let events = 0;
-  const emit = (event: RunEvent): void => {
-    options.onEvent?.(event);
-    if ((events += 1) !== killAt) return;
-    transport.cutAll();
-    killed.abort();
-  };
-  const { signal } = killed;
+  const emit = (): void => undefined;
   const input = { cluster: context.cluster, command: 'host remove', stateRoot: '', clock, random: systemRandom, emit };
-  const request = async (_service: string, call: ApiCall): Promise<unknown> => (
-    signal.throwIfAborted(),
-    cloud.nova.answer(call)
-  );
-  now.run = { input, context, desired, engine: { ...input, transport, signal } };
-  now.desk = {
-    clock,
-    signal,
-    close: () => undefined,
-    loggedIn: async (act: (session: object) => unknown) => act({ request, has: () => true }),
-  };
-  now.deploy = () => (signal.throwIfAborted(), cloud.deploy());
+  const request = async (_service: string, asked: ApiCall): Promise<unknown> => call((on) => on.nova.answer(asked));
+  const run = { input, context, desired, engine: { ...input, transport } } as unknown as Run;
+  const loggedIn = async (act: (session: object) => unknown) => act({ request, has: () => true });
+  const around = {
+    openDesk: () => ({ clock, loggedIn, close: () => undefined }),
+    power: async () => new Map([['srv1', options.power ?? 'off']]),
+    plan: async () => ({ changes: [], refusals: options.refusals ?? [] }),
+    deploy: async (_staying: unknown, complete: () => Promise<void>) => {
+      call((on) => on.deploy());
+      await complete();
+    },
+  } as unknown as Surroundings;
   const progress = { ended: false };
-  const outcome = removeHostFlow(input, { host: 'srv1', after, isOff, confirm })
+  const outcome = removeHost(run, { host: 'srv1', after, isOff, confirm }, around)
     .then(
       () => undefined,
       (error: unknown) => error as HastackError,
     )
     .finally(() => (progress.ended = true));
   while (!progress.ended) await (clock.sleepers > 0 ? clock.advance(2000) : turn());
-  return { error: await outcome, events, connected: transport.connected() };
+  return { error: await outcome, connected: transport.connected() };
 }
 
 function expectGone(cloud: ShrinkingCloud): void {
   expect(cloud.violations).toEqual([]);
   expect(Object.entries(cloud.members).filter(([, hosts]) => hosts.has('srv1'))).toEqual([]);
   expect([...cloud.osds.keys()]).toEqual(HOSTS.slice(1));
-  expect([...cloud.nova.records]).toEqual(HOSTS.slice(1).flatMap((host) => [`nova-${host}`, `agent-${host}`]));
+  expect([...cloud.nova.records]).toEqual(HOSTS.slice(1).flatMap((host) => [`nova-${host}`, host, `agent-${host}`]));
   expect(cloud.volumes).toEqual([]);
   expect(cloud.deployed).toBe(true);
 }
@@ -151,13 +124,21 @@ describe('a server with every role', () => {
     ]);
   });
 
+  // What kill -9 leaves is the calls up to that moment, with no clean-up after them.
   it('is removed by a second run, wherever the first was killed', { timeout: 600_000 }, async () => {
-    const { events } = await remove(new ShrinkingCloud());
-    expect(events).toBeGreaterThan(60);
-    for (let killAt = 1; killAt <= events; killAt += 1) {
+    const whole = new ShrinkingCloud();
+    const changes: Call[] = [];
+    let state = whole.state();
+    const onCall = (call: Call): void => {
+      if (whole.state() !== state) changes.push(call);
+      state = whole.state();
+    };
+    await remove(whole, { onCall });
+    expect(changes.length).toBeGreaterThan(40);
+    for (let done = 1; done < changes.length; done += 1) {
       const cloud = new ShrinkingCloud();
-      await remove(cloud, { killAt });
-      expect((await remove(cloud)).error, `killed at event ${killAt}`).toBeUndefined();
+      for (const change of changes.slice(0, done)) change(cloud);
+      expect((await remove(cloud)).error, `killed after change ${done}`).toBeUndefined();
       expectGone(cloud);
       expect(cloud.nova.guests.map(({ status }) => status)).toEqual(['ACTIVE', 'SHUTOFF', 'ACTIVE']);
     }
@@ -174,8 +155,8 @@ describe('a server with every role', () => {
 
   it('keeps its member of a quorum while another member has failed', async () => {
     const cloud = new ShrinkingCloud();
-    const onEvent = (): void => void (cloud.stopped.has('srv1 pacemaker') && cloud.stopped.add('srv3 etcd'));
-    expect((await remove(cloud, { onEvent })).error?.message).toMatch(/members of etcd that stay.*srv3/);
+    const onCall = (): void => void (cloud.stopped.has('srv1 pacemaker') && cloud.stopped.add('srv3 etcd'));
+    expect((await remove(cloud, { onCall })).error?.message).toMatch(/members of etcd that stay.*srv3/);
     expect([cloud.violations, cloud.stopped.has('srv1 etcd')]).toEqual([[], false]);
   });
 
@@ -198,7 +179,7 @@ describe('nothing is changed', () => {
     ['another host is away', () => 0, { away: ['srv4'] }, /srv4/],
     ['it does not answer', () => 0, { away: ['srv1'] }, /say --is-off/],
     ['it answers, but is said to be off', () => 0, { isOff: true }, /not off/],
-    ['its BMC contradicts', () => (now.power = 'on'), off, /BMC says that it is on/],
+    ['its BMC contradicts', () => 0, { ...off, power: 'on' }, /BMC says that it is on/],
     ['it is off with instances', () => 0, off, /has 2 instances.*evacuate/],
     ['Ceph would be too full', (cloud) => (cloud.cephUsed = 700), {}, /beyond 85%/],
     [
@@ -228,23 +209,22 @@ describe('nothing is changed', () => {
     ],
     [
       'the smaller cluster would be refused',
-      () => now.refusals.push({ group: 'units:retired', reason: 'srv2 is removed' }),
-      {},
+      () => 0,
+      { refusals: [{ group: 'units:retired', reason: 'srv2 is removed' }] },
       /srv2 is removed/,
     ],
   ])('when %s', async (_case, arrange, options, reason) => {
     const cloud = new ShrinkingCloud();
     arrange(cloud);
     const { error, connected } = await remove(cloud, options);
-    Object.assign(now, { power: 'off', refusals: [] });
     expect(`${error?.message} ${error?.hint}`).toMatch(reason);
-    expect([cloud.did, [...cloud.marked], cloud.osds.get('srv1')?.weight, cloud.swiftRounds, connected]).toEqual([
-      [],
-      [],
-      1,
-      2,
-      [],
-    ]);
+    expect([
+      cloud.did,
+      [...cloud.marked],
+      [...cloud.osds.values()].every(({ weight }) => weight === 1),
+      cloud.swiftRounds,
+      connected,
+    ]).toEqual([[], [], true, 2, []]);
   });
 });
 

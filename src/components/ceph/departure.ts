@@ -39,7 +39,7 @@ export function monitorDeparture(_ctx: ClusterContext, { host, staying: [on] }: 
   };
 }
 
-export function osdDeparture({ cluster }: ClusterContext, { host, after }: Leaving): Departure {
+export function osdDeparture({ cluster }: ClusterContext, { host, isOff, after }: Leaving): Departure {
   const [before, left] = [copiesOf(cluster).size, copiesOf(after).size];
   const on = monitorHosts(cluster).find((name) => monitorHosts(after).includes(name));
   if (left < before || on === undefined) {
@@ -55,7 +55,11 @@ export function osdDeparture({ cluster }: ClusterContext, { host, after }: Leavi
     });
   return {
     tasks: [
-      { stage: 'drain', does: "move the data of its OSDs to Ceph's other hosts", work: work(drain) },
+      {
+        stage: 'drain',
+        does: "move the data of its OSDs to Ceph's other hosts",
+        work: work((found) => drain(found, isOff)),
+      },
       {
         stage: 'leave',
         does: 'purge its OSDs',
@@ -66,7 +70,7 @@ export function osdDeparture({ cluster }: ClusterContext, { host, after }: Leavi
   };
 }
 
-/** Four lines. `safe-to-destroy` exits with an error number while a placement group needs one of the OSDs. */
+/** Four lines. `safe-to-destroy` fails while a placement group needs one of the OSDs, but only without --format (DaemonServer.cc). */
 function readOsds(host: string): string {
   const ids = `import json, sys
 print(*(osd for node in json.load(sys.stdin)["nodes"] if node["type"] == "host" and node["name"] == sys.argv[1] for osd in node["children"]))`;
@@ -124,8 +128,12 @@ function parse(output: string, place: Pick<Osds, 'host' | 'on'>): Osds {
   };
 }
 
-function drain(found: Osds): RecoveryVerdict {
+function drain(found: Osds, isOff: boolean): RecoveryVerdict {
   const { host, on, hosts } = found;
+  if (!hosts.has(host) && !isOff) {
+    const hint = `move its OSDs to a CRUSH bucket of the type host named ${host}`;
+    return { kind: 'refuse', reason: `Ceph's CRUSH map has no host ${host}, so its OSDs cannot be drained`, hint };
+  }
   const own = hosts.get(host) ?? [];
   if (own.length === 0) return DONE;
   const weighted = own.filter(({ crush_weight: weight = 0 }) => weight > 0);

@@ -1,10 +1,9 @@
 # shellcheck shell=sh disable=SC2154 # retired-units.ts sets the variables
 # Finds and stops units that hastack once started on this host. Written by hastack.
 #   stamps, marks, tls    directories
-#   wanted                units that the spec gives this host, in any state
+#   wanted                units that the spec gives this host, in any state, without `.service`
 #   kept                  patterns of units that are never stopped here
 #   certificates          lines of `NAME UNIT...`: certificates that the spec no longer gives this host, and who reads them
-# Units are named as in their stamps, which leave out `.service`.
 
 matches() (
   set -f
@@ -19,7 +18,7 @@ unwanted_units() {
   for stamp in "$stamps"/*; do
     name=${stamp##*/}
     case $name in '*' | *:* | *.new) continue ;; esac
-    case " $wanted " in *" $name "*) continue ;; esac
+    case " $wanted " in *" ${name%.service} "*) continue ;; esac
     echo "$name"
   done
 }

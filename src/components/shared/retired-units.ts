@@ -60,7 +60,7 @@ export interface HostUnits {
 export function retiredUnits({ host, wanted, quorums, certificates }: HostUnits): Resource<DelegatedDesired> {
   const lines = [...certificates].map(([name, readers]) => [name, ...readers].join(' '));
   const prelude = `${PRELUDE}
-${sh`wanted=${wanted.join(' ')} kept=${[...HOST_UNITS, ...DATA_UNITS, ...quorums].join(' ')} certificates=${lines.join('\n')}`}`;
+${sh`wanted=${wanted.map((name) => name.replace(/\.service$/, '')).join(' ')} kept=${[...HOST_UNITS, ...DATA_UNITS, ...quorums].join(' ')} certificates=${lines.join('\n')}`}`;
   const reason = '`hastack host remove` has taken this host out of the cluster, but the spec still names it';
   const hint = `Finish \`hastack host remove ${host}\` if it was interrupted, then delete ${host} from the spec. To use the server again, reinstall it.`;
   return delegated('units:retired', {
