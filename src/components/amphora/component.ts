@@ -16,7 +16,7 @@ import { workerGroup, workerHealth } from '../oslo/worker-group.ts';
 import { timer } from '../shared/timers.ts';
 import { AUTHORITIES, authorityFiles } from './authorities.ts';
 import { cloudObjects, hostSettings, image, programs } from './cloud.ts';
-import { ID, daemons, healthManagerGroup, healthManagerHealth } from './daemons.ts';
+import { DIRECTORY, ID, daemons, healthManagerGroup, healthManagerHealth } from './daemons.ts';
 import { CLAIM_SECONDS, HEALTH_MANAGER, JOBBOARD_CERTIFICATE, JOB_DATABASE, SECRETS, WORKER } from './provider.ts';
 
 export default component({
@@ -39,7 +39,7 @@ export default component({
   certificates: [{ name: JOBBOARD_CERTIFICATE, owner: 'root', group: OCTAVIA, uses: ['internal'] }],
   steps: [
     { on: 'each', resources: (ctx) => [...authorityFiles(ctx), ...programs(ctx), ...daemons(ctx)] },
-    { on: 'one', resources: (ctx) => [jobSchema(), cloudObjects(ctx), image()] },
+    { on: 'one', resources: (ctx) => [jobSchema(), cloudObjects(ctx), image(ctx)] },
     { on: 'each', resources: (ctx) => [hostSettings(ctx)] },
     { on: 'members', group: healthManagerGroup },
     { on: 'members', group: (ctx) => workerGroup(ctx, { id: WORKER, component: ID, unit: WORKER }) },
@@ -50,7 +50,7 @@ export default component({
 
 function jobSchema(): Resource {
   const log = '/var/log/octavia/octavia-db-manage.log';
-  const command = `runuser -u ${OCTAVIA} -- octavia-db-manage --config-file=${CONF} upgrade_persistence >${log} 2>&1`;
+  const command = `runuser -u ${OCTAVIA} -- python3 -B ${DIRECTORY}/job_schema.py ${CONF} >${log} 2>&1`;
   return schema({
     name: 'octavia-jobs',
     package: 'python3-taskflow',

@@ -1,11 +1,13 @@
 // Octavia: on every control host an API behind the VIPs, the driver agent through which providers on that host report
 // status, and housekeeping.
 // Manual: https://docs.openstack.org/octavia/2025.1/admin/
+import apiProgram from '#programs/octavia/api.py';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import { OCTAVIA_USER } from '../../model/load-balancing.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
+import { file } from '../../resources/file.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import { clientGroup, clientHealth, groupedUnit } from '../oslo/daemons.ts';
@@ -14,10 +16,11 @@ import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
 import { locks } from '../oslo/sections.ts';
-import { uwsgiUnit } from '../oslo/uwsgi.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { withOvn } from '../shared/networks.ts';
-import { API, CONF, DRIVER_AGENT, HOUSEKEEPING, NAME, apiIni, endpoint, octaviaConf, providersOf } from './config.ts';
+import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
+import { API, API_PROGRAM, CONF, DRIVER_AGENT, HOUSEKEEPING, NAME } from './config.ts';
+import { api, endpoint, octaviaConf, providersOf } from './config.ts';
 import { agentGroup, agentHealth, agentRule, agentUnit } from './driver-agent.ts';
 import { CERTIFICATE } from './ovn-provider.ts';
 import { watchdog } from './watchdog.ts';
@@ -86,7 +89,6 @@ export default component({
 });
 
 function hostResources(ctx: HostContext): readonly Resource[] {
-  const ini = `/etc/octavia/${API}-uwsgi.ini`;
   const providers = providersOf(ctx.cluster);
   const secrets = [...account.secrets.map(({ name }) => name), ...providers.flatMap((each) => each.secrets ?? [])];
   return [
@@ -100,8 +102,9 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       secrets: secrets.map((name) => ctx.secret(name)),
       notifies: [...UNITS, ...providers.flatMap(({ units = [] }) => units)].map((name) => `unit:${name}`),
     }),
-    configFile(ctx, { path: ini, format: 'ini', tree: apiIni(ctx), notifies: [`unit:${API}`] }),
-    ...groupedUnit(ctx, API, uwsgiUnit({ name: API, ini, shared: true })),
+    file({ path: API_PROGRAM, content: apiProgram, notifies: [`unit:${API}`] }),
+    wsgiIni(ctx, api),
+    ...groupedUnit(ctx, API, wsgiUnit(api)),
     ...groupedUnit(ctx, DRIVER_AGENT, agentUnit()),
     ...groupedUnit(ctx, HOUSEKEEPING, workerUnit()),
   ];

@@ -34,13 +34,13 @@ export function hostsWith(role: string): readonly string[] {
   return Object.keys(hosts).filter((name) => hosts[name]?.roles.includes(role));
 }
 
-/** Copies of a host, whose names and addresses end in these digits instead of its own. */
+/** Copies of a host, whose names, addresses and racks end in these digits instead of its own. */
 export async function addHosts(like: string, digits: readonly number[]): Promise<readonly string[]> {
   const document = parseDocument(specText());
   const { hosts, services } = document.toJS() as Written;
   const names = digits.map((digit) => {
     const name = like.replace(/\d$/, String(digit));
-    document.setIn(['hosts', name], JSON.parse(JSON.stringify(hosts[like]).replaceAll(/(\.\d+)\d"/g, `$1${digit}"`)));
+    document.setIn(['hosts', name], JSON.parse(JSON.stringify(hosts[like]).replaceAll(/(\.\d+|"r)\d"/g, `$1${digit}"`)));
     const disks = services?.swift?.devices?.[like];
     if (disks !== undefined) document.setIn(['services', 'swift', 'devices', name], structuredClone(disks));
     return name;
@@ -55,9 +55,8 @@ export async function addHosts(like: string, digits: readonly number[]): Promise
 export async function removeHost(host: string, kills: readonly RegExp[] = []): Promise<void> {
   for (const step of kills) expect(await runRemoval(host, step), `killed at ${step}`).toBe('SIGKILL');
   expect(await timed(`host remove ${host}`, async () => runRemoval(host))).toBe(0);
-  await expect(hastack('apply', '--yes', '--lab', RESIZED)).rejects.toMatchObject({
-    stdout: expect.stringContaining('the spec still names it'),
-  });
+  const planned = await hastack('plan', '--lab', RESIZED).catch((error: { stdout: string }) => error.stdout);
+  expect(planned).toContain('the spec still names it');
   const running = await on(host, 'systemctl list-units --state=running --plain --no-legend');
   expect(running).not.toMatch(
     /nova|neutron|keystone|mariadb|rabbit|etcd|ceph-|ovn-|haproxy|keepalived|swift|valkey|corosync/,
