@@ -240,7 +240,7 @@ describe('the spec alone', () => {
   it.each([
     ['examples/three-controllers.yaml', 'ctl3', /Galera would have 2 of the 3 members/],
     ['test/real/specs/three-servers.yaml', 'srv3', /Pacemaker would have 2[^]*Ceph could not keep 3 replicas/],
-    ['test/real/specs/small-cloud.yaml', 'srv1', /only srv1 has/],
+    ['test/real/specs/small-cloud.yaml', 'srv1', /no host that has Keystone would keep it/],
     ['campaigns/pair.yaml', 'srv2', /one of the two disks/],
   ])('%s refuses %s', (file, host, reason) => {
     expect(() => leavers(file, host)).toThrow(reason);

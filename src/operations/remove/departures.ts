@@ -1,6 +1,5 @@
 // Who leaves which component when a host is removed, and whether the cluster can do without it. Pure.
 // Other hosts can leave a component too: OVN's databases run on an odd number of hosts.
-import { listed } from '../../lib/text.ts';
 import { controlHosts } from '../../model/cluster.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import type { ClusterContext, Component } from '../../model/component.ts';
@@ -48,7 +47,7 @@ export function leaversOf(shrinking: Shrinking): readonly Leaver[] {
     const isAgent = component.service !== undefined && groups.length === 0;
     const [first, ...more] = kept.length === 0 && isAgent ? controlHosts(cluster) : kept;
     if (first === undefined) {
-      objections.push(onlyOne(component, leaving));
+      objections.push(onlyOne(component, shrinking.host));
       return [];
     }
     const staying = [first, ...more] as const;
@@ -72,9 +71,9 @@ export function leaversOf(shrinking: Shrinking): readonly Leaver[] {
   });
 }
 
-function onlyOne({ title }: Component, hosts: readonly string[]): Objection {
+function onlyOne({ title }: Component, host: string): Objection {
   return {
-    reason: `only ${listed(hosts)} has ${title}`,
+    reason: `without ${host}, no host that has ${title} would keep it`,
     hint: 'deploy that on another host first, or delete its service from the spec',
   };
 }
