@@ -194,6 +194,12 @@ describe('nothing is changed', () => {
       {},
       /only srv1 can serve 2 volumes/,
     ],
+    [
+      'its OSDs are not under its name in the CRUSH map',
+      (cloud) => cloud.osds.set('rack1', { weight: 1, data: 2 }).delete('srv1'),
+      {},
+      /has no host srv1/,
+    ],
     ['its instances do not fit', (cloud) => (cloud.nova.freeMiB = 512), {}, /do not fit/],
     [
       'an instance is suspended',
