@@ -65,7 +65,7 @@ function unmovable(instance: CloudInstance): string | undefined {
 
 /** Resolves when the host has no instance, and Nova places none there. */
 export async function moveInstances(desk: CloudDesk, host: string, tell: (what: string) => void): Promise<void> {
-  await settle(desk, host, tell);
+  await settle(desk, { host }, tell);
   await emptyHost(desk, host, { stopInstances: false, tell }).catch((error: unknown) => {
     // Its hint names a flag of `maintenance`.
     if (!(error instanceof HastackError) || !error.hint.includes('--stop-instances')) throw error;
@@ -96,7 +96,7 @@ async function moveStopped(
   if (now?.host !== host || now.status !== 'SHUTOFF' || now.task !== undefined) return;
   tell(`the stopped instance ${now.name} moves`);
   await desk.loggedIn(async (session) => coldMigrate(session, id, 'migrate'));
-  await settle(desk, host, tell, id);
+  await settle(desk, { host, asked: id }, tell);
 }
 
 /** Without those that were deleted. */
@@ -113,7 +113,11 @@ async function instancesNow(desk: CloudDesk, ids: readonly string[]): Promise<re
 }
 
 /** Waits for the cold migrations from the host and confirms them, also those of a killed run. `asked`: one that may have no record yet. */
-async function settle(desk: CloudDesk, host: string, tell: (what: string) => void, asked?: string): Promise<void> {
+async function settle(
+  desk: CloudDesk,
+  { host, asked }: { readonly host: string; readonly asked?: string },
+  tell: (what: string) => void,
+): Promise<void> {
   const probe = async () => {
     const own = await instancesNow(desk, asked === undefined ? [] : [asked]);
     const open = await desk.loggedIn(async (session) => openMigrations(session, host));

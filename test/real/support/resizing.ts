@@ -40,7 +40,10 @@ export async function addHosts(like: string, digits: readonly number[]): Promise
   const { hosts, services } = document.toJS() as Written;
   const names = digits.map((digit) => {
     const name = like.replace(/\d$/, String(digit));
-    document.setIn(['hosts', name], JSON.parse(JSON.stringify(hosts[like]).replaceAll(/(\.\d+|"r)\d"/g, `$1${digit}"`)));
+    document.setIn(
+      ['hosts', name],
+      JSON.parse(JSON.stringify(hosts[like]).replaceAll(/(\.\d+|"r)\d"/g, `$1${digit}"`)),
+    );
     const disks = services?.swift?.devices?.[like];
     if (disks !== undefined) document.setIn(['services', 'swift', 'devices', name], structuredClone(disks));
     return name;
