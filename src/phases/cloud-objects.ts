@@ -118,7 +118,7 @@ export async function planCloud(work: CloudWork): Promise<CloudPlan & Pick<Plann
 export async function foundInCloud(access: CloudAccess): Promise<readonly FoundObject[]> {
   const { owner, ldapDomain, signal } = access;
   return withSession(access, async (_client, session) => {
-    const read = { session, mark: markOf(owner), ldapDomain, lacksAodh: work.lacksAodh, signal };
+    const read = { session, mark: markOf(owner), ldapDomain, signal };
     return answered(access, async () => readWholeCloud(read));
   });
 }
@@ -198,7 +198,7 @@ async function withCloud<T>(work: CloudWork, act: (open: Open) => Promise<T>): P
   return withSession(work, async (client, session) => {
     const { signal, owner, ldapDomain, stateRoot, clock, graceDays = 0 } = work;
     const given = givenRights(stateRoot);
-    const reader = { session, mark: markOf(owner), ldapDomain, signal };
+    const reader = { session, mark: markOf(owner), ldapDomain, lacksAodh: work.lacksAodh, signal };
     const { wanted, ids, directory, ...read } = await answered(work, async () => readCloud(reader, work.wanted, given));
     refuseNamesakes(wanted, read.found);
     refuseRespellings(wanted, read.found);

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { CA_FILE } from '../../src/components/oslo/sections.ts';
 import { power } from '../../src/lab/power.ts';
+import { OBJECT_PORT } from '../../src/model/object-store.ts';
 import { diskName, swiftStorageHosts } from '../../src/model/swift.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
 import { prometheusAt } from './support/monitoring-looks.ts';
@@ -42,12 +43,9 @@ describe.skipIf(TWINS === undefined)('Swift', { timeout: 30 * MINUTES }, () => {
     await store.client.run('container create large');
     const { id, project_id: project } = await store.client.json<Record<string, string>>('token issue');
     const { hosts: all, vips } = store.lab.cluster;
-    const [vip, proxy] = [`https://${vips.at(-1)?.address}`, `http://${all[0]?.addresses['data']}`];
+    const [vip, proxy] = [`https://${vips.at(-1)?.address}:${OBJECT_PORT}`, `http://${all[0]?.addresses['data']}:8090`];
     const curl = async (base: string, options: string) =>
-      on(
-        last,
-        `curl -sf --cacert ${CA_FILE} -H 'X-Auth-Token: ${id}' ${options} ${base}:8090/v1/AUTH_${project}/large/a`,
-      );
+      on(last, `curl -sf --cacert ${CA_FILE} -H 'X-Auth-Token: ${id}' ${options} ${base}/v1/AUTH_${project}/large/a`);
     await on(last, `head -c ${LARGE} /dev/urandom >/var/tmp/large`);
     await curl(vip, '-T /var/tmp/large');
     const rate = async (base: string) => {
