@@ -39,7 +39,7 @@ def attempt(kind, name):
         elif request("GET", name) != content(name):
             raise ValueError("other content")
     except Exception as error:
-        failed[kind].append(f"{name}: {error}")
+        failed[kind].append(f"{time.strftime('%X')} {name}: {error}")
         return False
     succeeded[kind].append(time.monotonic())
     return True
