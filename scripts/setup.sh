@@ -73,6 +73,7 @@ need python3-aodhclient /usr/lib/python3/dist-packages/aodhclient 'tests: the al
 need python3-octaviaclient /usr/lib/python3/dist-packages/octaviaclient 'tests: the load balancer of the resident tenant'
 need python3-swift /usr/lib/python3/dist-packages/swift 'tests: the ring manager of Swift'
 need xfsprogs mkfs.xfs 'tests: formatting a disk of Swift'
+need restic restic 'tests: backups of earlier releases are read'
 need awscli aws 'tests: the S3 API'
 need chromium chromium 'tests: the console in a browser'
 need novnc /usr/share/novnc/core/rfb.js 'tests: screens of the desktop portal'
