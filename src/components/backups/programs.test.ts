@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
 const PRELUDE = `
-import io, json, struct, catalog, choice, disks, scheduler
+import io, json, struct, catalog, choice, disks, inventory, scheduler
 from settings import Failure, iso
 V = "00000000-0000-4000-8000-000000000001"
 def backup(day, kind, subject, name, project="p", *more):
@@ -49,6 +49,11 @@ it.each([
 it('finds the last time of the schedule, also across midnight', () => {
   const hours = '[scheduler.last_slot([7200, 50400], hour * 3600) / 3600 for hour in (25, 26, 37.9, 38)]';
   expect(value(hours)).toEqual([14, 26, 26, 38]);
+});
+
+it('keeps the hardware properties that have a value', () => {
+  const properties = '{"hw_input_bus": None, "hw_disk_bus": "scsi", "os_hidden": "False", "min_ram": "0"}';
+  expect(value(`inventory.hardware(${properties})`)).toEqual({ hw_disk_bus: 'scsi' });
 });
 
 it('zeroes what a raw stream does not reach', () => {

@@ -139,6 +139,6 @@ def describe_group(group: Json) -> Json:
 
 
 def hardware(properties: Json) -> Json:
-    """The image properties that decide how a guest boots."""
-    return {name: str(value) for name, value in properties.items()
-            if name.startswith(("hw_", "os_", "architecture")) and not name.startswith(NOT_INHERITED)}
+    """The image properties that decide how a guest boots. Nova records null for a device that the guest has not."""
+    return {name: str(value) for name, value in properties.items() if value is not None
+            and name.startswith(("hw_", "os_", "architecture")) and not name.startswith(NOT_INHERITED)}

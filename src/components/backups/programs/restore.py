@@ -184,14 +184,18 @@ class Restorer:
                                          key=lambda disk: bool(disk["target"] != old["root"]))
         mappings = [mapping(disk, volume, is_root=disk is root)
                     for disk, volume in zip(disks, volumes) if disk["role"] not in ("disk", "disk.local")]
+        image = has_root and blank_image(self.admin, old["properties"])
+        if image:
+            # Beside other mappings, Nova does not add this one by itself.
+            mappings.insert(0, {"boot_index": 0, "source_type": "image", "destination_type": "local", "uuid": image,
+                                "delete_on_termination": True})
         fields = {
             "name": name[:255], "description": old["description"], "tags": old["tags"],
             **({"hostname": old["hostname"]} if old["hostname"] else {}),
             "flavorRef": flavor_for(self.admin, self.tenant, self.manifest), "config_drive": old["config_drive"],
             "metadata": {**own(old["metadata"], ()), **self.metadata},
             "networks": [{"port": port} for port in ports] or "none",
-            **({"imageRef": blank_image(self.admin, old["properties"])} if has_root else {}),
-            **({"block_device_mapping_v2": mappings} if mappings else {}),
+            "block_device_mapping_v2": mappings, **({"imageRef": image} if image else {}),
         }
         if not old["key"]:
             return str(self.tenant.create("compute", "/servers", fields)["id"])

@@ -75,6 +75,9 @@ class CloudModel:
         if kind == "ports" and any(each["network_id"] == fields["network_id"] and each["fixed_ips"] == fields.get(
                 "fixed_ips") for each in self.of("ports").values()):
             raise Refused("the address is taken", 409)
+        boot = [each["boot_index"] for each in fields.get("block_device_mapping_v2", [])]
+        if boot and boot.count(0) != 1:
+            raise Refused("the boot sequence is not valid", 400)
         made = self.add(kind, {**fields, "project_id": project, "user_id": ME})
         if kind == "subnets":
             self.of("networks")[made["network_id"]]["subnets"].append(made["id"])
