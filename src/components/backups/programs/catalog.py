@@ -44,9 +44,9 @@ def tags(cloud: str, kind: str, pairs: Iterable[tuple[str, str]]) -> list[str]:
 
 
 class Catalog:
-    def __init__(self, repository: Repository) -> None:
+    def __init__(self, repository: Repository, complete: bool = False) -> None:
         self.repository = repository
-        entries = sorted(map(Entry, repository.snapshots()), key=lambda entry: entry.time)
+        entries = sorted(map(Entry, repository.snapshots(complete)), key=lambda entry: entry.time)
         self.layers = {entry.tag("layer"): entry for entry in entries if entry.tag("kind") == "layer"}
         self.backups = [entry for entry in entries if entry.tag("kind") != "layer"]
         self.used = {layer for backup in self.backups for layer in backup.all("uses")}

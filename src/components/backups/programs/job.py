@@ -200,8 +200,9 @@ class Job:
         proven = {record.get("provenBackup", "") for record in self.records.under("subject").values()}
         with self.noting("retention"):
             try:
-                log(f"retention removed {Catalog(self.repository).expire(self.cloud_id, self.settings.keep, proven)} "
-                    "backups")
+                # The layers of a manifest that cannot be read just now would look unused.
+                catalog = Catalog(self.repository, complete=True)
+                log(f"retention removed {catalog.expire(self.cloud_id, self.settings.keep, proven)} backups")
             except RepositoryFailure as failure:
                 if failure.code != LOCKED:
                     raise

@@ -49,8 +49,10 @@ class Repository:
         # Only the locks of dead processes.
         self.restic("unlock")
 
-    def snapshots(self) -> list[Json]:
-        return list(json.loads(self.restic("snapshots", "--json", "--no-lock", "--tag=hastack")))
+    def snapshots(self, complete: bool = False) -> list[Json]:
+        """`complete`: fails unless all of them can be read. restic leaves out the others, and exits with 0."""
+        fatal = ("Ignoring ", "could not load snapshots") if complete else ()
+        return list(json.loads(self.restic("snapshots", "--json", "--no-lock", "--tag=hastack", fatal=fatal)))
 
     def save(self, name: str, tags: list[str], command: list[str], watch: Watch | None = None) -> Json:
         """Stores the command's output, unless it fails. Returns restic's summary."""
@@ -84,7 +86,7 @@ class Repository:
                     raise Failure(last_line(errors.read()))
 
     def restic(self, *words: str, seconds: float = float("inf"), watch: Watch | None = None,
-               output: IO[bytes] | None = None, directory: Path | None = None) -> str:
+               output: IO[bytes] | None = None, directory: Path | None = None, fatal: tuple[str, ...] = ()) -> str:
         with tempfile.TemporaryFile("w+") as out, tempfile.NamedTemporaryFile("a") as errors:
             process = subprocess.Popen(["restic", *self.settings.restic_options, *words], env=self.environment,
                                        stdin=subprocess.DEVNULL, stdout=output or out, stderr=errors, cwd=directory,
@@ -93,8 +95,11 @@ class Repository:
                 self.wait(process, Path(errors.name), seconds, watch)
             finally:
                 stop(process)
+            said = Path(errors.name).read_text(errors="replace")
             if process.returncode != 0:
-                raise self.failure(process.returncode, Path(errors.name).read_text(errors="replace"))
+                raise self.failure(process.returncode, said)
+            if warnings := [line for line in said.splitlines() if line.startswith(fatal)]:
+                raise self.failure(1, warnings[0])
             out.seek(0)
             return out.read()
 

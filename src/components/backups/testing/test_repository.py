@@ -104,6 +104,18 @@ class RepositoryTest(Bench):
         with self.assertRaisesRegex(Failure, "is damaged"):
             self.manifests(volume["id"])
 
+    def test_an_unreadable_manifest_keeps_its_layers(self) -> None:
+        volume, _ = self.file_volume()
+        self.back_up()
+        [backup] = [each for each in self.catalog().backups if each.tag("subject") == volume["id"]]
+        file = self.directory / "store/campus/snapshots" / backup.snapshot["id"]
+        whole = file.read_bytes()
+        file.write_bytes(whole[::-1])
+        run("rm", "-rf", f"{self.settings.work}/cache")
+        self.assertIn("failed to load snapshot", " ".join(self.back_up()))
+        file.write_bytes(whole)
+        self.assertEqual(len(self.manifests(volume["id"])), 2)
+
     def test_a_raw_volume_cannot_name_a_file_of_the_host(self) -> None:
         _, path = self.file_volume()
         run("qemu-img", "create", "-f", "qcow2", "-b", f"{self.directory}/key", "-F", "raw", path, "1G")
