@@ -79,5 +79,7 @@ const SERVICE: ConfigTree = {
     ExecStart: `-/usr/sbin/sshd -i -f ${CONFIG}/sshd_config`,
     StandardInput: 'socket',
     StandardError: 'journal',
+    // When its caller dies, the agent still replaces the snapshot of a root disk, which would keep Nova from removing it.
+    KillMode: 'process',
   },
 };

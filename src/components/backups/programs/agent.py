@@ -9,7 +9,7 @@ import select
 import shutil
 import sys
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 import disks
@@ -31,11 +31,16 @@ def answer(value: object) -> None:
 
 def hold(host: HostSettings, request: Json) -> None:
     """Fixes all disks at one moment, and says how to read them. A backup job lasts until standard input ends."""
+    # The guest waits for this process.
+    with suppress(PermissionError):
+        os.setpriority(os.PRIO_PROCESS, 0, 0)
     guest = Guest(host, request["instance"])
     found: list[Json] = [{**disk, "layer": f"{request['backup']}.{n}"} for n, disk in enumerate(guest.disks())]
     pools = [*host.disk_pools, host.volume_pool]
     if all(disk["protocol"] == "rbd" and disk["path"].split("/")[0] in pools for disk in found):
         ceph = Ceph(host)
+        for pool in {disk["path"].split("/")[0] for disk in found if disk["role"] != "volume"}:
+            ceph.require_trash(pool)
         # Also after a failure, and each of them: a snapshot would keep Nova from removing the disk.
         with ExitStack() as afterwards:
             for disk in found:
@@ -113,7 +118,7 @@ def life(host: HostSettings, request: Json) -> None:
     for port in PORTS:
         try:
             run("ip", "netns", "exec", f"ovnmeta-{request['network']}", "bash", "-c",
-                f": </dev/tcp/{request['address']}/{port}", seconds=1)
+                f": </dev/tcp/{request['address']}/{port}", seconds=3)
             return answer(f"port {port} accepted a connection")
         except Failure:
             continue

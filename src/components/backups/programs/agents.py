@@ -44,7 +44,7 @@ class Agents:
             def check() -> None:
                 if agent.poll():
                     errors.seek(0)
-                    raise Failure(f"{host}: {last_line(errors.read())}")
+                    raise Failure(f"{host}: {last_line(errors.read().strip() or 'the agent was killed')}")
 
             try:
                 if not select.select([agent.stdout], [], [], HOLD_SECONDS)[0]:

@@ -15,6 +15,7 @@ from settings import Failure, HostSettings, run
 # The name of a layer (catalog.py) follows. Nothing else is ever removed.
 PREFIX = "hastack-backup-"
 OURS = re.compile(PREFIX + r"\d{8}T\d{6}Z-[0-9a-f]{6}\.\d+")
+TRASH_OPTION = "rbd_move_parent_to_trash_on_remove"
 # A guest is frozen meanwhile. Windows allows ten seconds.
 SNAPSHOT_SECONDS = 10
 # Removing the last clone also removes the objects of a deleted parent.
@@ -39,6 +40,11 @@ class Ceph:
 
         with ThreadPoolExecutor(len(layers)) as pool:
             list(pool.map(create, layers))
+
+    def require_trash(self, pool: str) -> None:
+        """Without the option, a clone would keep Nova from removing its parent. The sweep sets it."""
+        if self.rbd("config", "pool", "get", pool, TRASH_OPTION).strip() != "true":
+            raise Failure(f"the pool {pool} needs {TRASH_OPTION}=true")
 
     def detach(self, image: str, layer: str) -> None:
         """Replaces the snapshot with a clone."""
@@ -74,7 +80,7 @@ class Ceph:
         errors = []
         for pool in {*self.host.disk_pools, self.host.volume_pool} - {""}:
             if pool in self.host.disk_pools:
-                self.rbd("config", "pool", "set", pool, "rbd_move_parent_to_trash_on_remove", "true")
+                self.rbd("config", "pool", "set", pool, TRASH_OPTION, "true")
             # One listing has the snapshots of all images.
             listed = json.loads(self.rbd("ls", "--long", "--format=json", pool, seconds=600))
             ours = {each["image"] for each in listed if OURS.fullmatch(each.get("snapshot", each["image"]))}

@@ -22,6 +22,7 @@ PROGRAMS = {
     esac""",
     "rbd": f"""case "$1 $2" in
       "snap ls") echo '[{{"name": "{LAYER}.0"}}]' ;;
+      "config pool") [ ! -e "$HERE/no-trash" ] && echo true ;;
       "snap create") echo snapshot >>"$HERE/log"; [ ! -e "$HERE/kill" ] || kill -KILL $PPID; [ ! -e "$HERE/fail" ] ;;
       *) echo "$1" >>"$HERE/log" ;;
     esac""",
@@ -68,5 +69,10 @@ class HoldsTest(unittest.TestCase):
 
     def test_thawed_after_kill(self) -> None:
         (self.here / "kill").touch()
-        self.assertRaises(Failure, self.hold, DISKS + AGENT)
+        self.assertRaisesRegex(Failure, "the agent was killed", self.hold, DISKS + AGENT)
         self.assertIn("domfsthaw", self.done())
+
+    def test_no_clone_that_would_block_a_rebuild(self) -> None:
+        (self.here / "no-trash").touch()
+        self.assertRaisesRegex(Failure, "rbd config", self.hold, DISKS + AGENT)
+        self.assertFalse((self.here / "log").exists())
