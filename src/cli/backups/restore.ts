@@ -7,8 +7,7 @@ import { specArgument } from '../spec-argument.ts';
 import { runJob } from './jobs.ts';
 
 const KINDS = ['instance', 'volume', 'project'] as const;
-type RestoreFlags = GlobalFlags &
-  Readonly<Partial<Record<(typeof KINDS)[number] | 'before' | 'into' | 'name', string>>>;
+type RestoreFlags = Readonly<Partial<Record<(typeof KINDS)[number] | 'before' | 'into' | 'name', string>>>;
 
 export const restoreCommand = command<RestoreFlags, [string]>({
   brief: 'Restore an instance, a volume or a project beside the original',
