@@ -1,4 +1,4 @@
-# srv1 runs the scheduler, and reaches the guests of srv2 through the agent. The test runs restic's REST server on vault.
+# srv1 runs the scheduler, and reaches the guests of srv2 through the agent. The test runs restic's REST server on srv1.
 cluster: test-backups
 release: epoxy
 networks:
@@ -11,10 +11,16 @@ vips:
 hosts:
   srv1: { roles: [control, network, storage], addresses: { management: 10.83.1.11 } }
   srv2: { roles: [compute], addresses: { management: 10.83.1.12 } }
-  vault: { roles: [deploy], addresses: { management: 10.83.1.31 } }
-services: { ceph: { devices: { empty: true } }, glance: { store: ceph }, horizon: false, heat: false }
+services:
+  ceph: { devices: { empty: true } }
+  glance: { store: ceph }
+  horizon: false
+  heat: false
+  monitoring: { hosts: [srv1] }
+# Each restore stops a blank instance, which ignores the power button for a minute.
+config: { nova.conf: { DEFAULT: { shutdown_timeout: 1 } } }
 backups:
-  repository: rest:http://10.83.1.31:8000/cloud
+  repository: rest:http://127.0.0.1:8000/cloud
   key: backups.key
   projects: [resident]
   proofs: 1
