@@ -11,6 +11,8 @@ from taskflow.persistence.backends.sqlalchemy import tables
 
 # The last migration of TaskFlow 5.12.
 REVISION = "40fc8c914bd2"
+# Only the migrations create them, and a later one drops them by name.
+INDEXES = {"logbooks": "logbook_uuid_idx", "flowdetails": "flowdetails_uuid_idx", "atomdetails": "taskdetails_uuid_idx"}
 
 config = configparser.ConfigParser(interpolation=None, strict=False)
 config.read(sys.argv[1])
@@ -22,5 +24,7 @@ for table in tables.fetch(metadata):
             column.type = LONGTEXT()
 with sqlalchemy.create_engine(config["task_flow"]["persistence_connection"]).begin() as connection:
     metadata.create_all(connection)
+    for name, index in INDEXES.items():
+        connection.exec_driver_sql(f"CREATE INDEX IF NOT EXISTS {index} ON {name} (uuid)")
     connection.exec_driver_sql("CREATE TABLE IF NOT EXISTS alembic_version (version_num VARCHAR(32) PRIMARY KEY)")
     connection.exec_driver_sql("REPLACE INTO alembic_version VALUES (%s)", (REVISION,))
