@@ -2,10 +2,12 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
+import { runShell } from '../../../test/support/run-shell.ts';
 import { sampleCluster } from '../../../test/support/sample-cluster.ts';
 import { clusterContext } from '../../phases/context.ts';
 import { clusterComponents } from '../../phases/desired.ts';
 import { COMPONENTS } from '../registry.gen.ts';
+import { DATA_DIRECTORY } from './config.ts';
 import { etcdGroup, parseMember } from './members.ts';
 
 const base = sampleCluster();
@@ -37,6 +39,32 @@ describe('what an etcd member says of itself', () => {
     },
   ])('$name', ({ output, expected }) => {
     expect(parseMember(output)).toMatchObject(expected);
+  });
+});
+
+describe('a spec that leaves one member', () => {
+  const one = { ...base, services: { ...base.services, etcd: { hosts: ['ctl1'] } } };
+  const placed = clusterComponents(one, COMPONENTS);
+  const { madeFor } = etcdGroup(
+    clusterContext({ cluster: one, deployed: placed, identity: fakeIdentity(one, placed) }),
+  );
+  const read = (names: readonly string[], data = '/') => {
+    const list = names.map((name) => `echo '8e9e05c5, started, ${name}, https://a:2380, https://a:2379, false';`);
+    const script = madeFor?.read.text.replace(`${DATA_DIRECTORY}/member`, data);
+    return runShell(`timeout() { ${list.join(' ')} }\n${script}`).stdout;
+  };
+
+  it('is refused while etcd has others', () => {
+    expect(read(['ctl2', 'ctl3', 'ctl1'])).toBe('ctl1\nctl2\nctl3\n');
+    expect(madeFor?.objection(['ctl1', 'ctl2', 'ctl3']).reason).toContain('leaves only ctl1');
+  });
+
+  it('is accepted once they are removed, and where etcd never ran', () => {
+    expect([read(['ctl1']), read(['ctl1', 'ctl2'], '/nonexistent')]).toEqual(['', '']);
+  });
+
+  it('is the only one that is checked, so that a larger group can still lose a host', () => {
+    expect(group.madeFor).toBeUndefined();
   });
 });
 

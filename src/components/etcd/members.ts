@@ -1,6 +1,7 @@
 // How the etcd group is read, formed and joined. All members start at once the first time, as a static cluster.
 // A member whose data is gone is removed from the cluster and added again under a new identity, as etcd wants it.
 // Manual: https://etcd.io/docs/v3.5/op-guide/clustering/, /op-guide/runtime-configuration/
+import { listed } from '../../lib/text.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import type { MemberGroup, MemberState, MemberStep } from '../../model/member-group.ts';
 import { sh } from '../../remote/shell.ts';
@@ -26,6 +27,7 @@ const START_TIMEOUT = 120;
 
 export function etcdGroup(ctx: ClusterContext): MemberGroup {
   const hosts = ctx.members('etcd').map((host) => host.name);
+  const [first] = hosts;
   return {
     id: 'etcd',
     hosts,
@@ -37,12 +39,29 @@ export function etcdGroup(ctx: ClusterContext): MemberGroup {
     parse: (_host, output) => parseMember(output),
     form: () => [...hosts.map(startFirst), ...hosts.map(awaitFirst)],
     join: (host) => [joinStep(ctx, host)],
+    ...(first !== undefined && hosts.length === 1 ? { madeFor: onlyMember(ctx, first) } : {}),
   };
 }
 
 /** `/health` knows every alarm, also that the database is full. */
 export function healthUrl(ctx: ClusterContext, host: string, path: '/health' | typeof SERVES_PATH): string {
   return `http://${ctx.addressOf(host, 'internal')}:${METRICS_PORT}${path}`;
+}
+
+/** One member of several has no quorum. etcd itself is asked, so that removing the others by hand ends the refusal. */
+function onlyMember(ctx: ClusterContext, host: string): NonNullable<MemberGroup['madeFor']> {
+  const text = `${sh`if [ -e ${`${DATA_DIRECTORY}/member`} ]; then`}
+${sh`timeout 10 etcdctl --endpoints ${clientUrl(ctx, host)} --cacert ${CA_FILE} --cert ${CERTIFICATE_FILE} --key ${KEY_FILE} member list`} </dev/null 2>/dev/null |
+  awk -F', ' '{ names = names $3 "\\n" } END { if (NR > 1) printf "%s", names }' | sort
+fi
+`;
+  return {
+    read: { text, timeout: 15 },
+    objection: (members) => ({
+      reason: `etcd has the members ${listed(members)}, and the spec leaves only ${host}, which would have no quorum`,
+      hint: `Nothing was changed. Keep these hosts as controllers, or first remove all members but ${host} with \`etcdctl member remove\`.`,
+    }),
+  };
 }
 
 function readScript(ctx: ClusterContext, host: string): string {
