@@ -121,11 +121,15 @@ describe.skipIf(TWINS === undefined)('amphorae', { timeout: 40 * MINUTES }, () =
     say(`the longest pause was ${longestPause(before) / 1000} s`);
     // A shorter one would mean that the standby was destroyed.
     expect(longestPause(before)).toBeGreaterThan(1000);
-    expect(longestPause(before)).toBeLessThan(LONGEST_PAUSE);
+    // Soft, because the next steps cannot begin before the replacement has ended.
+    expect.soft(longestPause(before)).toBeLessThan(LONGEST_PAUSE);
     const failedOver = Date.now();
-    const isGone = async () => expect((await amphorae()).map(({ id }) => id)).not.toContain(active.id);
-    await soon('the health manager removes it', isGone, 10 * MINUTES);
+    const isGivenUp = async () =>
+      expect((await amphorae()).find(({ id }) => id === active.id)?.status).not.toBe('ALLOCATED');
+    // heartbeat_timeout is 3 minutes on twins. Octavia deletes the lost amphora only after the new one has booted.
+    await soon('the health manager gives it up', isGivenUp, 6 * MINUTES);
     await untilActive(octavia, balancer.id);
+    expect((await amphorae()).map(({ id }) => id)).not.toContain(active.id);
     say(`replaced ${(Date.now() - lost) / 1000} s after the loss; longest pause ${longestPause(failedOver) / 1000} s`);
     await expectPair();
     await soon('it still answers', async () => answeredAfter(Date.now() - 3000));
