@@ -1,6 +1,6 @@
 // Octavia's amphora provider: a worker and a health manager on each of Octavia's hosts, and all they need in the cloud:
 // the management network with a port per host, security groups, flavor, quotas and the image.
-// Nothing in the cloud is ever deleted. Manual: https://docs.openstack.org/octavia/2025.1/admin/
+// It deletes only its own unfinished images. Manual: https://docs.openstack.org/octavia/2025.1/admin/
 import { hasAmphorae } from '../../model/amphora.ts';
 import { serviceHosts } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
