@@ -54,7 +54,7 @@ async function main() {
   const chroot = new Chroot({ work, netns: values.netns });
   try {
     layFiles(work, { spec, cloud });
-    return await runTests(chroot, configure(chroot, { cloud, services: spec.services }));
+    return await runTests(chroot, spec, configure(chroot, { cloud, services: spec.services }));
   } finally {
     if (values.keep) console.log(`left in the cloud and in ${work}; remove them with: cloud.py remove`);
     else tidy(chroot);
@@ -98,13 +98,15 @@ function configure(chroot, { cloud, services }) {
   return { services: found.services, runner: [...env, 'python3', '-Wignore', 'runner.py'] };
 }
 
-async function runTests(chroot, { services, runner }) {
+async function runTests(chroot, spec, { services, runner }) {
   const inSets = listed(chroot.output([...runner, 'list']), values.sets);
   const tests = ofCloud(inSets, services).filter((test) => values.only.test(test));
   if (tests.length === 0) throw new Error(`no test of ${values.set} matches ${values.only}`);
-  const exclusions = ['exclude.txt', ...(values.labGuest ? ['exclude-lab-guest.txt'] : [])].flatMap((name) =>
-    exclusionsIn(readFileSync(join(HERE, name), 'utf8'), join(HERE, name)),
-  );
+  const exclusions = [
+    'exclude.txt',
+    ...(values.labGuest ? ['exclude-lab-guest.txt'] : []),
+    ...(spec.services?.radosgw ? ['exclude-radosgw.txt'] : []),
+  ].flatMap((name) => exclusionsIn(readFileSync(join(HERE, name), 'utf8'), join(HERE, name)));
   const file = values.results ?? join(chroot.work, 'results.jsonl');
   // Ends a line that a killed run cut off. Tracebacks may hold tokens.
   appendFileSync(file, '\n', { mode: 0o600 });

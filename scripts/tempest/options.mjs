@@ -26,7 +26,7 @@ aggregates and endpoints while they run: use them on twins or a test cloud.
 
 Example: npm run tempest -- --spec cluster.yaml --lab --set all --results tempest.jsonl --minutes 120
 Exit status: 0 passed, 1 a test failed or under 95 % of the smoke set ran, 2 usage, 3 tests are still to run.
-Exclusions and their reasons: scripts/tempest/exclude.txt.`;
+Exclusions and their reasons: scripts/tempest/exclude*.txt.`;
 
 const TEXTS = ['spec', 'clouds', 'cloud', 'image', 'guest', 'netns', 'only', 'results', 'minutes'];
 const DEFAULTS = { user: 'root', memory: '128', set: 'smoke', concurrency: '2' };

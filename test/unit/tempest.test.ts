@@ -47,7 +47,7 @@ it('counts the latest result, and exclusions apart', () => {
 
 it('wants a reason for every exclusion', () => {
   expect(() => exclusionsIn('# Heading\n\ntest_a\n', 'list.txt')).toThrow('list.txt:3: no reason');
-  for (const file of ['exclude.txt', 'exclude-lab-guest.txt'])
+  for (const file of ['exclude.txt', 'exclude-lab-guest.txt', 'exclude-radosgw.txt'])
     expect(exclusionsIn(readFileSync(`scripts/tempest/${file}`, 'utf8'), file)).not.toEqual([]);
 });
 
