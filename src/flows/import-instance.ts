@@ -26,17 +26,23 @@ export async function importInstanceFlow(
 ): Promise<ImportOutcome> {
   return withPlace(input, async (place) => {
     const planned = await prepareImport(place, request);
-    if ('already' in planned) return { outcome: 'already-imported', instance: planned.already };
+    if ('already' in planned) {
+      if (request.dryRun !== true) await revokeAbandonedRoles(place);
+      return { outcome: 'already-imported', instance: planned.already };
+    }
     if (!(await proceed(planned))) return { outcome: 'planned' };
+    const instance = await runImport(place, request, planned);
+    // Not before: Cinder or Nova may still be working with the token of a killed run.
     await revokeAbandonedRoles(place);
-    return { outcome: 'imported', instance: await runImport(place, request, planned) };
+    return { outcome: 'imported', instance };
   });
 }
 
 export async function discardImportFlow(input: RunInput, request: ImportRequest): Promise<string> {
   return withPlace(input, async (place) => {
+    const name = await discardImport(place, request);
     await revokeAbandonedRoles(place);
-    return discardImport(place, request);
+    return name;
   });
 }
 

@@ -76,7 +76,8 @@ async function vmdkExtents(file: FileRange, head: Buffer): Promise<readonly File
   const at = { file: file.name };
   if (startsWith(head, 'KDMV')) {
     if (/createType\s*=\s*"(monolithicSparse|streamOptimized)"/.test(sparseDescriptor(file, head))) return [];
-  } else if (head.includes('createType')) {
+  } else if (head.includes('createType') && !startsWith(head, 'COWD')) {
+    // COWD is ESXi's snapshot format, in which QEMU would look for a parent instead of reading the lines.
     if (file.offset === undefined) return descriptorExtents(file);
     throw badSource(at, 'this VMDK descriptor refers to other files', 'export the VM again with ovftool or vSphere');
   }

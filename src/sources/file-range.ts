@@ -65,17 +65,21 @@ export async function readAt(range: FileRange, position: number, length: number)
 
 const LONGEST_TEXT = 8 * 2 ** 20;
 
-/** UTF-8, UTF-16 with a byte order mark, or else Latin-1, as VMware on Windows writes it. */
+/** UTF-16 with a byte order mark, or UTF-8; else what a VMX or XML file declares, or Latin-1. */
 export async function readText(range: FileRange): Promise<string> {
   if (range.size > LONGEST_TEXT)
     throw badSource({ file: range.name }, 'this is too large for a configuration file', 'check the name of the file');
   const bytes = await readAt(range, 0, range.size);
   const marks: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
-  try {
-    return new TextDecoder(marks[bytes.toString('hex', 0, 2)] ?? 'utf8', { fatal: true }).decode(bytes);
-  } catch {
-    return bytes.toString('latin1');
+  const declared = /encoding *= *["']([\w-]+)/.exec(bytes.toString('latin1', 0, 200))?.[1];
+  for (const encoding of [marks[bytes.toString('hex', 0, 2)] ?? 'utf8', declared]) {
+    try {
+      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    } catch {
+      // It is not that one.
+    }
   }
+  return bytes.toString('latin1');
 }
 
 export async function digestOf(

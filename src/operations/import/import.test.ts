@@ -1,5 +1,5 @@
 // The course of an import on the fake cloud, with the real qemu-img. test/real/import.test.ts has the real services and virt-v2v.
-import { mkdtempSync, readdirSync, rmSync, utimesSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -13,7 +13,7 @@ import { discardImport, prepareImport, runImport } from './import.ts';
 import type { ImportPlace, ImportRequest } from './import.ts';
 import { machineOf } from './plan.ts';
 import { importCloud } from './testing/cloud.ts';
-import { ovaVm, packOva, proxmoxVm, runIn, vmxVm, writeDisk } from './testing/vms.ts';
+import { diskContent, ovaVm, packOva, proxmoxVm, runIn, vmxVm, writeDisk } from './testing/vms.ts';
 
 let cloud: FakeCloud;
 let directory = '';
@@ -144,6 +144,32 @@ it('does not resume from a source that has changed, and discards only its own ob
   expect([cloud.left(), leftHere()]).toEqual([others, '']);
 });
 
+it('discards a volume only when Cinder has created it, and none that is being attached', async () => {
+  cloud.fail(/POST .*\/servers/, 1);
+  await expect(imported()).rejects.toThrow('broken for the test');
+  const [volume = {}] = rowsOf('volumes');
+  Object.assign(volume, { status: 'reserved' });
+  await expect(imported()).rejects.toThrow('is attached');
+  await expect(discardImport(await placeOf(), requestOf())).rejects.toThrow('is attached');
+  Object.assign(volume, { status: 'downloading' });
+  // Cinder finishes between two polls.
+  const sleep: typeof systemClock.sleep = async (milliseconds, signal) => {
+    if (milliseconds < 1000) Object.assign(volume, { status: 'available' });
+    await systemClock.sleep(milliseconds, signal);
+  };
+  await discardImport({ ...(await placeOf()), clock: { ...systemClock, sleep } }, requestOf());
+  expect([counts(), volume]).toMatchObject([[0, 0, 0, 0], { status: 'available' }]);
+});
+
+it('uploads a LUKS 2 disk as qcow2, which Glance would refuse as raw', async () => {
+  const disk = diskContent('');
+  disk.write('LUKS\xBA\xBE\0\x02', 'latin1');
+  writeFileSync(join(directory, 'vm-100-disk-0'), disk);
+  await imported();
+  const qcow2 = { disk_format: 'qcow2', head: expect.stringMatching(/^QFI/) };
+  expect([rowsOf('images'), leftHere()]).toMatchObject([[{ disk_format: 'raw' }, qcow2], '']);
+});
+
 it('uploads nothing of a disk that is written to while it is copied', async () => {
   const tell = (): void => utimesSync(join(directory, 'vm-100-disk-1.qcow2'), 1, 1);
   await expect(runImport({ ...(await placeOf()), tell }, requestOf(), await planned())).rejects.toThrow('have changed');
@@ -151,7 +177,8 @@ it('uploads nothing of a disk that is written to while it is copied', async () =
 });
 
 it('uploads what a stand-in for virt-v2v has read through the overlays, and converts only once', async () => {
-  vi.stubEnv('PATH', `${join(import.meta.dirname, 'testing/bin')}:${process.env['PATH']}`);
+  vi.stubEnv('PATH', `${join(import.meta.dirname, 'testing/bin')}:${directory}:${process.env['PATH']}`);
+  for (const tool of ['nbdkit', 'nbdcopy']) symlinkSync('/bin/true', join(directory, tool));
   source = ovaVm(directory);
   cloud.fail(/POST .*\/volumes/, 1);
   await expect(imported()).rejects.toThrow('broken for the test');

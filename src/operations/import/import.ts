@@ -37,6 +37,7 @@ export interface ImportRequest extends Choices {
   readonly project: string;
   readonly name?: string | undefined;
   readonly workDir?: string | undefined;
+  readonly dryRun?: boolean | undefined;
 }
 
 export interface PlannedImport {
@@ -98,7 +99,6 @@ export async function runImport(
       project: plan.project.id,
       owner: async () => place.sessionIn(plan.project.id),
       format: place.imagesInCeph ? 'raw' : 'qcow2',
-      guard: place.imagesInCeph ? undefined : place.guard,
       // Glance would move the parent of a clone to Ceph's trash, where it would outlive the volume.
       keepsImages: place.imagesInCeph,
       begin: (step: string) => progressOf(place, step),

@@ -36,6 +36,9 @@ type Kind = 'image' | 'volume' | 'port' | 'instance';
 /** Cinder may have to download and write a terabyte. */
 export const TRANSFER_MS = 24 * 3_600_000;
 const REMOVAL_MS = 30 * 60_000;
+const ATTACHED = ['reserved', 'attaching', 'in-use', 'detaching'];
+/** Cinder refuses to delete such a volume. */
+const BUSY = ['creating', 'downloading', 'deleting'];
 
 export function importMark(id: string): Mark {
   return markOf(`import ${id}`);
@@ -110,18 +113,25 @@ export async function waitFor<T>(
   });
 }
 
-/** Resolves when they are gone. */
-export async function remove(scope: ImportScope, kind: Kind, objects: readonly Found[]): Promise<void> {
-  const { admin, project, signal } = scope;
-  const used = objects.find(({ status, device_id: device }) => status === 'in-use' || Boolean(device));
+export function refuseAttached(kind: Kind, objects: readonly Found[]): void {
+  const used = objects.find(({ status, device_id: device }) => ATTACHED.includes(status) || Boolean(device));
   if (used !== undefined)
     throw refused(
       `the ${kind} ${used.id} of this import is attached to an instance`,
       'detach it, and run the command again',
     );
-  const removeOne = async ({ id }: Found): Promise<void> => {
+}
+
+/** Resolves when they are gone. */
+export async function remove(scope: ImportScope, kind: Kind, objects: readonly Found[]): Promise<void> {
+  const { admin, project, signal } = scope;
+  refuseAttached(kind, objects);
+  const removeOne = async ({ id, status }: Found): Promise<void> => {
+    const target = { kind, id, deadlineMs: REMOVAL_MS };
+    if (BUSY.includes(status))
+      await waitFor(scope, target, (now) => (now && BUSY.includes(now.status) ? notYet(now.status) : ready(undefined)));
     await removeOwned(admin, { kind, id, owner: { project, mark: importMark(scope.id) }, signal });
-    await waitFor(scope, { kind, id, deadlineMs: REMOVAL_MS }, (now) => (now ? notYet(now.status) : ready(undefined)));
+    await waitFor(scope, target, (now) => (now ? notYet(now.status) : ready(undefined)));
   };
   await Promise.all(objects.map(removeOne));
 }

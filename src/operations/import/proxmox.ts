@@ -43,7 +43,7 @@ export function readProxmox(text: string, file: string): SourceVm {
   const cores = (countIn(settings, 'cores') ?? 1) * (countIn(settings, 'sockets') ?? 1);
   return {
     kind: 'proxmox',
-    name: settings.get('name')?.value ?? `vm-${parse(file).name}`,
+    name: settings.get('name')?.value || `vm-${parse(file).name}`,
     size: { vcpus: countIn(settings, 'vcpus') ?? cores, memoryMiB: memoryOf(settings.get('memory')) },
     firmware: choiceIn(settings, 'bios', ['seabios', 'ovmf']) === 'ovmf' ? 'uefi' : 'bios',
     disks: bootDiskFirst(disks, settings),

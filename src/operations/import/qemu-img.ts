@@ -30,15 +30,15 @@ export async function virtualSize(image: DiskImage, signal?: AbortSignal): Promi
   return info['virtual-size'];
 }
 
-/** QEMU would read the missing end of a truncated qcow2 file as zeros. */
+/** QEMU would read the missing end of a truncated qcow2 or sparse VMDK file as zeros. */
 export async function checkImage(image: DiskImage, signal?: AbortSignal): Promise<void> {
-  if (image.format !== 'qcow2') return;
-  const { status, stderr } = await runTool(['qemu-img', 'check', '-f', 'qcow2', addressOf(image)], {
+  if (image.format !== 'qcow2' && image.format !== 'vmdk') return;
+  const { status, stderr } = await runTool(['qemu-img', 'check', '-f', image.format, addressOf(image)], {
     ...PACKAGE,
     signal,
   });
   if (SOUND.has(status)) return;
-  const hint = 'copy it again; if the original is damaged too, repair a copy with `qemu-img check -r all`';
+  const hint = 'copy it again; if a qcow2 original is damaged too, repair a copy with `qemu-img check -r all`';
   throw badSource({ file: image.file.name }, `this image is damaged: ${stderr.split('\n')[0]}`, hint);
 }
 

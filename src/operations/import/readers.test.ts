@@ -50,6 +50,13 @@ it('reads a VMX file', () => {
   expect(vm).toMatchObject({ firmware: 'uefi', disks: [{ key: 'scsi0:10' }, { key: 'scsi0:2' }] });
 });
 
+it('names a VM with an empty name after its file', () => {
+  expect([read('100.conf', 'name: db', 'name:').name, read('mail.vmx', 'mail |22old|22').name]).toEqual([
+    'vm-100',
+    'mail',
+  ]);
+});
+
 it('reads an OVF descriptor', () => {
   expect(read('web.ovf')).toMatchObject({
     name: 'web',

@@ -28,6 +28,7 @@ async function labels(...source: Parameters<typeof open>): Promise<readonly stri
   const found: string[] = [];
   for (const { image } of (await open(...source)).disks) {
     const path = join(root, 'copy');
+    await checkImage(image);
     await copyImage(image, { path, format: 'raw', progress: () => undefined });
     found.push(readFileSync(path).toString('latin1', 0, 40).split('\0')[0] ?? '');
   }
@@ -118,6 +119,11 @@ describe('what refers to files outside itself is refused:', () => {
     },
   );
 
+  it('an ESXi snapshot that looks like a descriptor', async () => {
+    vmxVm(directory);
+    await expect(open(edit('mail.vmdk', /^/, 'COWD=\n'))).rejects.toThrow(/not a complete VMDK/);
+  });
+
   it('a VMDK descriptor in an OVA', async () => {
     ovaVm(directory);
     writeDisk(directory, 'web-disk1.vmdk', 'vmdk -o subformat=monolithicFlat');
@@ -170,6 +176,17 @@ it('refuses incomplete copies', async () => {
   await expect(open(vmx)).rejects.toThrow(/mail-flat.vmdk is shorter/);
   await expect(open(conf)).rejects.toThrow(/holds only 10240/);
   await expect(open(join(directory, 'mail_2-s001.vmdk'))).rejects.toThrow(/not a complete VMDK/);
+});
+
+it('refuses a truncated sparse VMDK', async () => {
+  runIn(directory, 'yes | head -c 4M >a.raw; qemu-img convert -f raw -O vmdk a.raw a.vmdk; truncate -s 2M a.vmdk');
+  await expect(labels(join(directory, 'a.vmdk'))).rejects.toThrow(/damaged/);
+});
+
+it('reads a VMX file in the encoding that it declares', async () => {
+  vmxVm(directory);
+  edit('mail.vmx', 'UTF-8', 'windows-1251');
+  expect((await open(edit('mail.vmx', 'mail |22old|22', '\xEF\xEE\xF7\xF2\xE0'))).vm.name).toBe('почта');
 });
 
 it('refuses a running VMware guest and a file that is no disk', async () => {

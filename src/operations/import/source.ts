@@ -86,7 +86,8 @@ export async function describeSource(path: string): Promise<Described> {
   const folder = await directoryFolder(dirname(path));
   if (extension === '.ovf') return ofDescriptor(folder, file, basename(path));
   if (extension === '.conf') return { folder, vm: readProxmox(await readText(file), path) };
-  const lock = folder.names.find((name) => name.endsWith('.lck'));
+  // ESXi locks the files of an NFS datastore with `.lck-ID`.
+  const lock = folder.names.find((name) => /\.lck$|^\.lck-/.test(name));
   if (lock !== undefined)
     throw badSource({ file: path }, `${lock} says that the VM is running`, 'shut it down, then copy its files again');
   return { folder, vm: readVmx(await readText(file), path) };

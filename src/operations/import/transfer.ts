@@ -3,22 +3,20 @@
 import { notYet, ready } from '../../lib/poll.ts';
 import { HastackError } from '../../model/error.ts';
 import type { Session } from '../../openstack/session.ts';
-import { removeFilled } from '../../store/imports.ts';
 import type { ConversionGuard } from '../cloud/maker.ts';
-import { convertedGuest, copiedDisk, copyName } from './local-disks.ts';
-import type { LocalWork } from './local-disks.ts';
-import { TRANSFER_MS, marksFor, objectsOf, remove, waitFor } from './objects.ts';
+import { localDisk, removeCopies } from './local-disks.ts';
+import type { LocalDisk, LocalWork } from './local-disks.ts';
+import { TRANSFER_MS, marksFor, objectsOf, refuseAttached, remove, waitFor } from './objects.ts';
 import type { ImportScope } from './objects.ts';
 import type { Machine } from './plan.ts';
 import type { OpenDisk } from './source.ts';
-import { convertedDisk } from './virt-v2v.ts';
 
 export interface Transfer extends LocalWork, ImportScope {
   /** Logs in to the project. Services go on using the token, so Cinder gets a fresh one. */
   readonly owner: () => Promise<Session>;
   readonly machine: Machine;
-  /** Checks the space on the control hosts; for images that pass through their disks. */
-  readonly guard: ConversionGuard | undefined;
+  /** Checks the space on the control hosts; for qcow2 images, which pass through their disks. */
+  readonly guard?: ConversionGuard | undefined;
   /** The image is the instance's, or its volume is a clone of it. */
   readonly keepsImages: boolean;
 }
@@ -33,6 +31,7 @@ export async function transferDisk(work: Transfer, disk: OpenDisk): Promise<stri
   const id = begun?.id ?? (await createVolume(work, disk));
   await waitFor(work, { kind: 'volume', id, deadlineMs: TRANSFER_MS }, (volume) => {
     if (volume === undefined || volume.status.startsWith('error')) throw notCreated(disk, id);
+    refuseAttached('volume', [volume]);
     return volume.status === 'available' ? ready(id) : notYet(volume.status);
   });
   if (!work.keepsImages) await remove(work, 'image', await objectsOf(work, 'image', disk.key));
@@ -61,23 +60,22 @@ async function imageOf(work: Transfer, disk: OpenDisk): Promise<string> {
   const active = found.find(({ status }) => status === 'active');
   if (active !== undefined) return active.id;
   await remove(work, 'image', found);
-  const file = work.plan.converted
-    ? convertedDisk(await convertedGuest(work), work.source.disks.indexOf(disk))
-    : await copiedDisk(work, disk);
-  const send = async (): Promise<string> => upload(work, disk, file);
-  const id = await (work.guard?.({ name: nameOf(work, disk), file, at: { file: disk.image.file.name } }, send) ??
-    send());
-  removeFilled(work.record, copyName(disk));
+  const local = await localDisk(work, disk);
+  const send = async (): Promise<string> => upload(work, disk, local);
+  const guard = local.format === 'qcow2' ? work.guard : undefined;
+  const image = { name: nameOf(work, disk), file: local.path, at: { file: disk.image.file.name } };
+  const id = await (guard?.(image, send) ?? send());
+  removeCopies(work, disk);
   return id;
 }
 
-async function upload(work: Transfer, disk: OpenDisk, bodyFile: string): Promise<string> {
+async function upload(work: Transfer, disk: OpenDisk, { path: bodyFile, format }: LocalDisk): Promise<string> {
   const { signal } = work;
   const body = {
     // Cinder passes them on to Nova with the boot volume.
     ...(disk === work.source.disks[0] && work.machine.properties),
     name: nameOf(work, disk),
-    disk_format: work.format,
+    disk_format: format,
     container_format: 'bare',
     visibility: 'private',
     tags: marksFor(work, disk.key).tags,

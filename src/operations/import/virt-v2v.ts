@@ -6,7 +6,6 @@ import { parseXml, xmlAttribute, xmlElements } from '../../formats/xml-read.ts';
 import { markup, writeXml } from '../../formats/xml-write.ts';
 import type { Clock } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
-import type { Firmware } from '../../model/source-vm.ts';
 import { namedFile, readText, spaceUsed } from '../../sources/file-range.ts';
 import { runTool } from '../../sources/tool.ts';
 import { writePrivate } from '../../store/state-directory.ts';
@@ -16,16 +15,17 @@ import type { OpenDisk } from './source.ts';
 
 interface Conversion extends Omit<Copy, 'progress'> {
   readonly clock: Clock;
-  readonly firmware: Firmware;
   readonly tell: (message: string) => void;
 }
 
 const NAME = 'guest';
 const REPORT_MS = 30_000;
-const PACKAGE = { from: 'virt-v2v ovmf' };
+const PACKAGE = { from: 'virt-v2v nbdkit libnbd-bin' };
 
+/** Debian 12's package does not depend on the other two, and virt-v2v looks for nbdcopy only after the conversion. */
 export async function requireVirtV2v(signal?: AbortSignal): Promise<void> {
-  await runTool(['virt-v2v', '--version'], { ...PACKAGE, signal });
+  // oxlint-disable-next-line no-await-in-loop
+  for (const tool of ['virt-v2v', 'nbdkit', 'nbdcopy']) await runTool([tool, '--version'], { ...PACKAGE, signal });
 }
 
 /** Writes the disks into the empty directory `path`. */
@@ -33,7 +33,7 @@ export async function convertGuest(disks: readonly OpenDisk[], conversion: Conve
   const { path, format, tell, signal } = conversion;
   await Promise.all(disks.map(async ({ image }, index) => createOverlay(image, overlayOf(path, index), signal)));
   const input = join(path, 'source.xml');
-  writePrivate(input, domainOf(disks, conversion));
+  writePrivate(input, domainOf(disks, path));
   const onLine = (line: string): void => {
     const message = /^(?:\[ *[\d.]+\]|virt-v2v: (?=warning)) ?(.+)/.exec(line)?.[1];
     if (message !== undefined) tell(`virt-v2v: ${message}`);
@@ -79,7 +79,7 @@ export async function virtioDrivers(directory: string): Promise<{ readonly disk:
   return { disk: isVirtio('disk', 'target', 'bus'), net: isVirtio('interface', 'model', 'type') };
 }
 
-function domainOf(disks: readonly OpenDisk[], { path, firmware }: Conversion): string {
+function domainOf(disks: readonly OpenDisk[], path: string): string {
   const devices = [
     // From the bus virt-v2v knows what the guest called the disk, and renames it in /etc/fstab.
     ...disks.map(({ bus }, index) =>
@@ -91,7 +91,8 @@ function domainOf(disks: readonly OpenDisk[], { path, firmware }: Conversion): s
     ),
     markup('interface', { type: 'network' }, [markup('source', { network: 'default' })]),
   ];
-  const parts = [markup('os', { firmware: firmware === 'uefi' ? 'efi' : 'bios' }), markup('devices', {}, devices)];
+  // Also for UEFI. The conversion goes by the partitions; `efi` would only make virt-v2v 2.2 demand OVMF on this machine.
+  const parts = [markup('os', { firmware: 'bios' }), markup('devices', {}, devices)];
   return `<domain type="vmware">\n<name>${NAME}</name>\n${parts.map((part) => writeXml(part)).join('')}</domain>\n`;
 }
 

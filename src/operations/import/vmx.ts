@@ -6,7 +6,7 @@ import type { DiskBus, SourceDisk, SourceNic, SourceVm } from '../../model/sourc
 import { choiceIn, countIn, matching, readSettings } from './settings.ts';
 import type { Settings } from './settings.ts';
 
-const SYNTAX = { line: /^([\w.:-]+)\s*=\s*(.*)$/, example: 'memSize = "2048"' };
+const SYNTAX = { line: /^([^\s=]+)\s*=\s*(.*)$/, example: 'memSize = "2048"' };
 /** In the order of the disks. Nova has no NVMe. */
 const BUSES: Readonly<Record<string, DiskBus>> = { scsi: 'scsi', nvme: 'sata', sata: 'sata', ide: 'ide' };
 
@@ -23,7 +23,7 @@ export function readVmx(text: string, file: string): SourceVm {
   if (memoryMiB === undefined) throw badSource({ file }, 'memSize is not set', 'copy the complete .vmx file');
   return {
     kind: 'vmx',
-    name: settings.get('displayname')?.value ?? parse(file).name,
+    name: settings.get('displayname')?.value || parse(file).name,
     size: { vcpus: countIn(settings, 'numvcpus') ?? 1, memoryMiB },
     firmware: choiceIn(settings, 'firmware', ['bios', 'efi']) === 'efi' ? 'uefi' : 'bios',
     disks: disks.toSorted((a, b) => Number(b.key === boot) - Number(a.key === boot)),
