@@ -25,7 +25,7 @@ import { ROOT } from './support/test-cloud.ts';
 import { apiOf, soon } from './support/twin-cloud.ts';
 
 /** Seconds. Each change of the instance is seen a few seconds late, which must be well below 1 % of its life. */
-const LIFETIME = 1800;
+const LIFETIME = 1200;
 /** It runs no API of Nova or Neutron. */
 const LOST = 'tm3';
 
