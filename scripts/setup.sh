@@ -1,6 +1,7 @@
 #!/bin/sh
 # Installs by apt, by name, what the lab and the tests need and this Debian machine has not. Says what and why.
 # Asks apt for fresh lists once, only when something is missing. Starts no service and leaves none enabled.
+# --full adds what only `npm run test:full` needs.
 # As root, or through sudo. Without apt (another system) it says what is missing and exits 1.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
@@ -73,6 +74,7 @@ need python3-aodhclient /usr/lib/python3/dist-packages/aodhclient 'tests: the al
 need python3-octaviaclient /usr/lib/python3/dist-packages/octaviaclient 'tests: the load balancer of the resident tenant'
 need python3-swift /usr/lib/python3/dist-packages/swift 'tests: the ring manager of Swift'
 need xfsprogs mkfs.xfs 'tests: formatting a disk of Swift'
+need restic restic 'tests: backups of earlier releases are read'
 need awscli aws 'tests: the S3 API'
 need chromium chromium 'tests: the console in a browser'
 need novnc /usr/share/novnc/core/rfb.js 'tests: screens of the desktop portal'
@@ -90,6 +92,12 @@ need bzip2 bzip2 'audit and doctor: archives'
 need zip zip 'tests of archives'
 need systemd-journal-remote /lib/systemd/systemd-journal-remote 'tests: makes journals for the doctor'
 need ca-certificates /etc/ssl/certs/ca-certificates.crt 'package sources over https'
+if [ "${1:-}" = --full ]; then
+  need virt-v2v virt-v2v 'tests: importing a VMware guest'
+  need nbdkit nbdkit 'tests: virt-v2v runs it'
+  need libnbd-bin nbdcopy 'tests: virt-v2v runs it'
+  ls /boot/vmlinuz-* >/dev/null 2>&1 || need linux-image-amd64 /boot/vmlinuz 'tests: virt-v2v boots it in QEMU'
+fi
 
 if [ -z "$missing" ]; then
   echo '  none'

@@ -39,6 +39,7 @@ const OTHERS = readdirSync('test/real')
 /** report: the file from which single tests are counted, instead of the part as one. full: not in `npm test`. */
 const PARTS = [
   { name: 'setup', command: ['sh', 'scripts/setup.sh'], minutes: 15 },
+  { name: 'setup-full', command: ['sh', 'scripts/setup.sh', '--full'], minutes: 15, full: true },
   // Installs the npm packages, which the parts below need, and builds.
   { name: 'launcher', command: [HASTACK, '--version'], minutes: 15 },
   { name: 'gen:check', command: ['node', 'scripts/gen.mjs', '--check'], minutes: 1 },

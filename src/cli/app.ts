@@ -6,6 +6,7 @@ import type { Application, ApplicationText, ArgumentScannerError } from '@stricl
 import { applyCommand } from './apply.ts';
 import { auditCommand } from './audit.ts';
 import { backupCommand } from './backup.ts';
+import { backupsRoutes } from './backups/routes.ts';
 import { checkCommand } from './check.ts';
 import type { CliContext } from './command.ts';
 import { completionCommand } from './completion.ts';
@@ -89,6 +90,7 @@ const GROUPS = {
     instance: instanceRoutes,
     backup: backupCommand,
     restore: restoreCommand,
+    backups: backupsRoutes,
     state: stateRoutes,
   },
   'LOOK INTO ANY CLOUD': { audit: auditCommand, doctor: doctorCommand },

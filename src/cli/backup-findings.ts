@@ -1,4 +1,4 @@
-// For `check`: that nothing backs the cluster up. No key of the spec schedules backups, so the journals of runs tell.
+// For `check`: that nothing backs the cluster up. Without `backups` in the spec, the journals of runs tell.
 import { join } from 'node:path';
 import { backedUpSince } from '../flows/runs.ts';
 import type { Finding } from '../model/finding.ts';
@@ -8,7 +8,12 @@ import { BACKUPS_OFF } from '../spec/wizard/still-off.ts';
 /** A weekly backup that ran late still counts. */
 const DAYS = 8;
 
-export function backupFindings({ keyPositionOf }: SpecCheck, stateRoot: string, now: number): readonly Finding[] {
+export function backupFindings(
+  { cluster, keyPositionOf }: SpecCheck,
+  stateRoot: string,
+  now: number,
+): readonly Finding[] {
+  if (cluster?.backups !== undefined) return [];
   try {
     if (backedUpSince(join(stateRoot, 'runs'), now - DAYS * 86_400_000)) return [];
   } catch {

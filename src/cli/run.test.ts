@@ -81,13 +81,19 @@ describe('a misspelt command', () => {
   it.each([...CHANGING, 'lab down', 'lab wipe', 'lab power', 'host replace', 'state pull'])(
     'is never taken for one that changes something: %s',
     async (name) => {
-      for (const typo of [name.slice(0, -1), `${name}s`, name.replace(/^(.)(.)/, '$2$1')]) {
+      const typos = [name.slice(0, -1), `${name}s`, name.replace(/^(.)(.)/, '$2$1')];
+      for (const typo of typos.filter((each) => each !== 'backups')) {
         const { code, err } = await hastack(typo);
         expect(code, typo).toBe(2);
         expect(err).not.toContain('did you mean');
       }
     },
   );
+
+  it('only gets the help of the group when it is `backups`', async () => {
+    const { out, err } = await hastack('backups');
+    expect(out + err).toMatch(/status.*list.*run.*prove.*restore/s);
+  });
 
   it.each([
     ['stauts', 'status'],

@@ -5,6 +5,7 @@ import { HastackError } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
 import type { RunInput } from '../phases/run.ts';
 import type { SpecCheck } from '../spec/check.ts';
+import { backupFileReadings, readBackupFiles } from './backup-files.ts';
 import { LDAP_CA_KEY, LDAP_PASSWORD_KEY, readCa, readLdapPassword, withLdapFiles } from './ldap-files.ts';
 import type { World } from './world.ts';
 
@@ -14,13 +15,16 @@ const ACME_CA_KEY = 'tls.acme.ca';
 export async function withSpecFiles(
   cluster: Cluster,
   world: Pick<World, 'files' | 'clock'>,
-): Promise<Pick<RunInput, 'cluster' | 'publicCertificate' | 'cephKeys' | 'mailPassword' | 'ldapPassword'>> {
+): Promise<
+  Pick<RunInput, 'cluster' | 'publicCertificate' | 'cephKeys' | 'mailPassword' | 'ldapPassword' | 'backupSecrets'>
+> {
   const { apt } = cluster;
   const key = apt.key === undefined ? undefined : await readAptKey(apt.key, world);
   const keyed = key === undefined ? cluster : { ...cluster, apt: { ...apt, key } };
   const read = {
     ...(await withCephFiles(await withAcmeCa(keyed, world), world)),
     ...(await readMailPassword(cluster, world)),
+    ...(await readBackupFiles(cluster, world)),
   };
   return { ...read, ...(await withLdapFiles(read.cluster, world)), ...(await readPublicCertificate(cluster, world)) };
 }
@@ -42,6 +46,7 @@ export async function specFileFindings(
   if (ldap !== undefined) faults.push(await faultOf(readLdapPassword(ldap, world), () => LDAP_PASSWORD_KEY));
   if (ldap?.ca !== undefined) faults.push(await faultOf(readCa(ldap.ca.file, world), () => LDAP_CA_KEY));
   if (tls.acme?.ca !== undefined) faults.push(await faultOf(withAcmeCa(cluster, world), () => ACME_CA_KEY));
+  for (const { key, read } of backupFileReadings(cluster, world)) faults.push(await faultOf(read(), () => key));
   return faults.flat().map(({ key, error: { at, message, hint } }) => ({
     rule: 'spec.named-file',
     severity: 'critical',

@@ -2,6 +2,7 @@
 // a diff here.
 import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
+import { withBackups } from '../../test/support/sample-backups.ts';
 import { cloudCluster, sampleCluster } from '../../test/support/sample-cluster.ts';
 import { clusterComponents, desiredState } from '../phases/desired.ts';
 import type { FileDesired } from '../resources/file.ts';
@@ -73,7 +74,18 @@ const CASES = [
   { name: 'cmp1 with telemetry', host: 'cmp1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
   { name: 'ctl2 with Octavia', host: 'ctl2', folder: '', cluster: OCTAVIA, wanted: ofOctavia },
   { name: 'ctl1 with amphorae', host: 'ctl1', folder: 'amphora/', cluster: AMPHORA, wanted: ofAmphora },
+  {
+    name: 'ctl1 with backups',
+    host: 'ctl1',
+    folder: 'backups/',
+    cluster: withBackups(cloudCluster()),
+    wanted: ofBackups,
+  },
 ];
+
+function ofBackups(component: string, path: string): boolean {
+  return component.startsWith('backup') && path.startsWith('/etc/') && !path.endsWith('_key');
+}
 
 function ofAmphora(component: string, path: string): boolean {
   return path.endsWith('/octavia.conf') || (component === 'amphora' && /^\/etc\/(?!hastack\/tls)/.test(path));

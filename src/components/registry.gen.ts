@@ -3,6 +3,8 @@ import acme from './acme/component.ts';
 import amphora from './amphora/component.ts';
 import aodh from './aodh/component.ts';
 import apt from './apt/component.ts';
+import backupAgent from './backup-agent.ts';
+import backups from './backups/component.ts';
 import base from './base/component.ts';
 import ceilometer from './ceilometer/component.ts';
 import ceilometerCompute from './ceilometer-compute.ts';
@@ -78,6 +80,8 @@ export const COMPONENTS = [
   amphora,
   aodh,
   apt,
+  backupAgent,
+  backups,
   base,
   ceilometer,
   ceilometerCompute,
@@ -154,6 +158,8 @@ export type ComponentId =
   | 'amphora'
   | 'aodh'
   | 'apt'
+  | 'backup-agent'
+  | 'backups'
   | 'base'
   | 'ceilometer'
   | 'ceilometer-compute'

@@ -1,6 +1,7 @@
 // The console in the browser: what is known, what was chosen, and drawing it again whenever one of them changes.
 import type { HostWork, InstanceAct } from '../model/operator-act.ts';
 import { ask, embedded, every, listen, now as clock, place, pressNearEnd, remembered } from './browser.ts';
+import type { Backups } from './contract/backups.ts';
 import type { DesktopUse } from './contract/desktops.ts';
 import type { Evacuation } from './contract/evacuation.ts';
 import type { Happened, RunLog } from './contract/happened.ts';
@@ -47,6 +48,7 @@ const page = {
   desktops: undefined as DesktopUse | undefined,
   usage: undefined as Usage | undefined,
   usageAskedAt: Number.NEGATIVE_INFINITY,
+  backups: undefined as Backups | undefined,
   evacuation: undefined as Evacuation | undefined,
   isAskingEvacuation: false,
   choice: NO_CHOICE,
@@ -172,6 +174,7 @@ function instances(texts: Texts): readonly Child[] {
     known,
     desktops: page.desktops,
     usage: page.usage,
+    backups: { known: page.backups, now: page.now.at, restore: (id) => void restore(id) },
     choice,
     mayAct,
     texts,
@@ -213,6 +216,8 @@ async function refresh(): Promise<void> {
   if (name === 'instances' && page.desktops?.state !== 'no-portal')
     void attempt('asked', async () => void (page.desktops = await ask<DesktopUse>('desktops')));
   if (name === 'instances') askUsage();
+  if (name === 'instances' && page.backups?.state !== 'not-kept')
+    void attempt('asked', async () => void (page.backups = await ask<Backups>('backups')));
 }
 
 function askUsage(): void {
@@ -263,6 +268,11 @@ async function actOn({ id }: Instance, act: InstanceAct): Promise<void> {
   change({ choice: done });
   await attempt('did', async () => void (await ask('instances/act', { id, act })));
   await attempt('asked', refresh);
+}
+
+async function restore(id: string): Promise<void> {
+  change({ choice: { ...page.choice, restore: undefined } });
+  await attempt('did', async () => void (page.backups = await ask<Backups>('backups/restore', { id })));
 }
 
 async function askScreen({ id }: Instance): Promise<void> {

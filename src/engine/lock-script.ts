@@ -2,9 +2,10 @@
 // atomic compare-and-swap. Age is counted in the host's uptime, never in its wall clock, which a deployment may step;
 // after a reboot of the host the lock counts as expired there.
 // Manual: flock(1), proc(5) (uptime, sys/kernel/random/boot_id).
+import { LOCK_DIRECTORY } from '../model/host-state.ts';
 import { raw, sh } from '../remote/shell.ts';
 
-export const LOCK_DIRECTORY = '/var/lib/hastack/lock';
+export { LOCK_DIRECTORY };
 
 const PRELUDE = sh`set -e
 umask 077

@@ -2,7 +2,7 @@
 import { HastackError } from '../model/error.ts';
 import type { FoundObject } from '../model/cloud-objects.ts';
 import { applyCloud, cloudAccessOf, cloudWorkOf, foundInCloud, lookAtCloud } from '../phases/cloud-objects.ts';
-import type { CloudWork, MayRemove, PlannedCloud } from '../phases/cloud-objects.ts';
+import type { CloudAccess, CloudWork, MayRemove, PlannedCloud } from '../phases/cloud-objects.ts';
 import type { ContextInput } from '../phases/context.ts';
 import { NO_RENEWAL, identityWish, keptIdentity } from '../phases/identity.ts';
 import { observe } from '../phases/observation.ts';
@@ -16,9 +16,14 @@ export async function planCloudFlow(input: RunInput): Promise<PlannedCloud> {
 
 /** All that the cloud of a cluster holds. */
 export async function exportFlow(input: RunInput): Promise<readonly FoundObject[]> {
+  return foundInCloud(await deployedCloud(input));
+}
+
+/** The administrator's log-in, without the lock of the cluster. */
+export async function deployedCloud(input: RunInput): Promise<CloudAccess & { readonly context: ContextInput }> {
   const { context, secrets } = await lookedAt(input);
   const access = cloudAccessOf({ input, context });
-  if (access !== undefined && secrets) return foundInCloud(access);
+  if (access !== undefined && secrets) return { ...access, context };
   throw new HastackError({
     code: 'environment',
     message: `this machine cannot log in to the cloud of ${input.cluster.name}`,

@@ -1,4 +1,4 @@
-// Reads XML as far as a CIB needs it: elements, attributes, the five entities, comments, no DTD.
+// Reads XML as far as a CIB and an OVF need it: elements, attributes, text, the five entities, comments, no DTD.
 //
 // Never throws: a tag that does not fit is reported and reading goes on; elements that are never closed end with
 // the file. External entities do not exist here, so a file cannot make the reader open another. W3C XML 1.0.
@@ -10,6 +10,8 @@ export interface XmlElement extends Place {
   readonly name: string;
   readonly attributes: readonly Option[];
   readonly children: readonly XmlElement[];
+  /** What stands between the start tag and the next markup, trimmed. Absent when blank. */
+  readonly text?: string;
 }
 
 export interface XmlDocument {
@@ -37,6 +39,7 @@ const CLOSE = /<\/([A-Za-z_][\w.:-]*)[ \t\n]*>/y;
 const OPEN = /<[A-Za-z_][\w.:-]*/y;
 const ATTRIBUTE = /[ \t\n]+[A-Za-z_][\w.:-]*[ \t\n]*=[ \t\n]*(?:"[^"<]*"|'[^'<]*')/y;
 const END = /[ \t\n]*(?:\/>|>)/y;
+const TEXT = /[^<]*/y;
 const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 const DEEPEST = 100;
 
@@ -98,8 +101,15 @@ function openElement(reading: Reading, start: number, opening: string): number {
   const end = matchAt(text, END, index);
   if (end === undefined) reading.problems.add(reading.source.at(index), 'expected an attribute, > or />');
   const place = reading.source.at(start);
-  const element: OpenElement = { name: opening.slice(1), attributes, children: [], ...place };
   const closed = end?.endsWith('/>') ?? false;
+  const content = end === undefined || closed ? '' : decoded(matchAt(text, TEXT, index + end.length)?.trim() ?? '');
+  const element: OpenElement = {
+    name: opening.slice(1),
+    attributes,
+    children: [],
+    ...(content !== '' && { text: content }),
+    ...place,
+  };
   if (reading.open.length >= DEEPEST) {
     if (reading.tooDeep === 0) reading.problems.add(place, `elements nested deeper than ${DEEPEST}`);
     if (!closed) reading.tooDeep++;

@@ -69,3 +69,8 @@ export interface Backup {
   readonly stream?: BackupStream;
   readonly secrets?: BackupSecrets;
 }
+
+/** The part of a component. */
+export interface NamedBackup extends Backup {
+  readonly name: string;
+}

@@ -2,6 +2,7 @@
 // Everything below `spec` reads this and never the YAML.
 import type { Acme } from './acme.ts';
 import type { AlertReceivers } from './alert-receivers.ts';
+import type { ScheduledBackups } from './scheduled-backups.ts';
 import type { Ldap } from './ldap.ts';
 import type { Capability } from './capability.ts';
 import type { ExistingCeph } from './ceph.ts';
@@ -168,6 +169,7 @@ export interface Cluster {
   readonly alertReceivers?: AlertReceivers;
   /** Of the service `keystone`. */
   readonly ldap?: Ldap;
+  readonly backups?: ScheduledBackups;
   /** Keystone domains other than Default that the spec and its files name. */
   readonly loginDomains?: readonly string[];
   /** Those of `services` that are only planned; in clusters that predictions are made of. */

@@ -1,7 +1,7 @@
 // The contract of a component: everything about a service in one place, as data.
 // Components never import each other: they contribute (databases, endpoints, ...) and providers read contributions.
 import type { AuthorityContribution } from './authority.ts';
-import type { Backup } from './backup.ts';
+import type { Backup, NamedBackup } from './backup.ts';
 import type { CephClient } from './ceph.ts';
 import type { Cluster, Host, NetworkUse, Role } from './cluster.ts';
 import type { ComponentRule, FailureRule } from './failure.ts';
@@ -220,6 +220,8 @@ export interface ClusterContext {
   readonly cluster: Cluster;
   /** All contributions of a kind, of deployed components, in component order. */
   contributions<K extends keyof Contributions>(kind: K): readonly Contributed<Contributions[K]>[];
+  /** What deployed components contribute to a backup of the control plane, in the order of their deployment. */
+  backupParts(): readonly NamedBackup[];
   /** Hosts a component runs on, in spec order. */
   members(component: string): readonly Host[];
   /** Address of a host for a use. Throws HastackError when the host has none. */

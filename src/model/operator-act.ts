@@ -8,7 +8,7 @@ export type InstanceAct = (typeof INSTANCE_ACTS)[number];
 const HOST_ACTS = ['drain', 'use'] as const;
 
 /** `screen`: somebody was given the way to the screen and keyboard of an instance. `invite`: a log-in link was made. */
-export const OPERATOR_ACTS = [...INSTANCE_ACTS, 'screen', ...HOST_ACTS, 'invite'] as const;
+export const OPERATOR_ACTS = [...INSTANCE_ACTS, 'screen', ...HOST_ACTS, 'invite', 'restore'] as const;
 export type OperatorAct = (typeof OPERATOR_ACTS)[number];
 
 /** What is done with hosts one after the other. `leave`: out of use, until it is given back with `return`. */

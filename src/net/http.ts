@@ -4,6 +4,7 @@
 // Any answer is a value, whatever its status; rejects with DeadlineError or the socket's error.
 // Upstream: https://undici.nodejs.org
 import { createReadStream, statSync } from 'node:fs';
+import { Readable } from 'node:stream';
 import { Agent, buildConnector, Client, type Dispatcher } from 'undici';
 import type { Clock } from '../model/clock.ts';
 import { withDeadline } from './deadline.ts';
@@ -32,6 +33,8 @@ export interface HttpRequest {
   readonly body?: string;
   /** Path of a file that is sent as the body. */
   readonly bodyFile?: string;
+  /** Told how much of that file has been sent, from 0 to 1. */
+  readonly progress?: ((share: number) => void) | undefined;
   readonly deadlineMs: number;
   readonly signal?: AbortSignal | undefined;
 }
@@ -90,7 +93,7 @@ async function exchange(dispatcher: Dispatcher, request: HttpRequest, signal: Ab
       ...(request.bodyFile !== undefined && { 'content-length': String(statSync(request.bodyFile).size) }),
     },
     ...(request.body !== undefined && { body: request.body }),
-    ...(request.bodyFile !== undefined && { body: createReadStream(request.bodyFile) }),
+    ...(request.bodyFile !== undefined && { body: fileBody(request.bodyFile, request.progress) }),
   });
   const body = await answer.body.text();
   const headers: Record<string, string> = {};
@@ -98,6 +101,18 @@ async function exchange(dispatcher: Dispatcher, request: HttpRequest, signal: Ab
     if (value !== undefined) headers[name] = Array.isArray(value) ? value.join(', ') : value;
   }
   return { status: answer.statusCode, headers, setCookies: [answer.headers['set-cookie'] ?? []].flat(), body };
+}
+
+function fileBody(path: string, progress: HttpRequest['progress']): Readable {
+  if (progress === undefined) return createReadStream(path);
+  async function* counted(report: (share: number) => void): AsyncGenerator<Buffer> {
+    const [{ size }, file] = [statSync(path), createReadStream(path, { highWaterMark: 2 ** 20 })];
+    for await (const chunk of file) {
+      yield chunk as Buffer;
+      report(file.bytesRead / size);
+    }
+  }
+  return Readable.from(counted(progress), { objectMode: false });
 }
 
 /** How connections are opened, for clients that speak something else over them (websockets). */

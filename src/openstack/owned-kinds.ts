@@ -40,7 +40,7 @@ const KINDS = {
   'server group': { ...NOVA, path: '/os-server-groups', key: 'server_group', projectOf: field('project_id') },
   image: { service: 'image', path: '/images', projectOf: field('owner'), markIn: 'tags' },
   'volume type': { service: 'volume', path: '/types', key: 'volume_type', markIn: 'description' },
-  volume: cinder('volume', 'os-vol-tenant-attr:tenant_id'),
+  volume: { ...cinder('volume', 'os-vol-tenant-attr:tenant_id'), markIn: 'description' },
   'volume snapshot': cinder('snapshot', 'os-extended-snapshot-attributes:project_id'),
   // Only administrators are shown this field.
   'volume backup': { ...cinder('backup', 'os-backup-project-attr:project_id'), version: '3.18' },

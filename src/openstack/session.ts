@@ -55,6 +55,7 @@ export interface ApiCall {
   /** Sent as JSON. */
   readonly body?: unknown;
   readonly bodyFile?: string;
+  readonly progress?: HttpRequest['progress'];
   readonly headers?: Readonly<Record<string, string>>;
   /** Microversion: `2.90`. */
   readonly version?: string;
@@ -142,7 +143,7 @@ export async function send<T>(client: HttpClient, { service, root, token }: Endp
       'x-auth-token': token,
     },
     ...(call.body === undefined ? {} : { body: JSON.stringify(call.body) }),
-    ...(call.bodyFile === undefined ? {} : { bodyFile: call.bodyFile }),
+    ...(call.bodyFile === undefined ? {} : { bodyFile: call.bodyFile, progress: call.progress }),
     deadlineMs: call.deadlineMs ?? DEADLINE_MS,
     signal: call.signal,
   });

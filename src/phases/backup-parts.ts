@@ -9,10 +9,7 @@ import type { Run } from './run.ts';
 
 /** In the order in which components are deployed: a database is there before what is built on it. */
 export function backupParts(input: ContextInput): readonly NamedBackup[] {
-  const ctx = clusterContext(input);
-  return input.deployed.flatMap(({ component }) =>
-    component.backup === undefined ? [] : [{ name: component.id, ...component.backup(ctx) }],
-  );
+  return clusterContext(input).backupParts();
 }
 
 /** Of every component with a database, the units that bear the name of its service. */

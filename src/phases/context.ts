@@ -106,6 +106,10 @@ export function clusterContext(input: ContextInput): ClusterContext {
   return {
     cluster,
     contributions: (kind) => contributionsOf(kind, cluster, deployed),
+    backupParts: () =>
+      deployed.flatMap(({ component: { id, backup } }) =>
+        backup === undefined ? [] : [{ name: id, ...backup(clusterContext(input)) }],
+      ),
     members: (id) => deployed.find(({ component }) => component.id === id)?.hosts ?? [],
     addressOf: (host, use) => addressOf(cluster, host, use),
     endpointUrl: (serviceType, audience) => endpointUrl(input, serviceType, audience),

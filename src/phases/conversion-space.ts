@@ -15,8 +15,9 @@ type Input = Parameters<typeof transportTo>[0] & Pick<RunInput, 'emit' | 'signal
 /** Below this share of free space a Ceph monitor shuts down (mon_data_avail_crit). */
 const RESERVE = 0.05;
 const QUERY_SECONDS = 60;
+const HINT = 'free space there, or convert the file yourself (qemu-img convert -O raw) and set format: raw';
 
-export function conversionGuard(input: Input, glanceHosts: readonly string[]): ConversionGuard {
+export function conversionGuard(input: Input, glanceHosts: readonly string[], hint = HINT): ConversionGuard {
   const limit = limiter(1);
   return async ({ name, file, at }, convert) =>
     limit(async () => {
@@ -34,7 +35,7 @@ export function conversionGuard(input: Input, glanceHosts: readonly string[]): C
       throw new HastackError({
         code: 'refused',
         message: `converting image ${name} needs ${gibibytes(needed)} in ${DATA}, but ${short.join(' and ')} beyond a ${RESERVE * 100}% reserve`,
-        hint: 'free space there, or convert the file yourself (qemu-img convert -O raw) and set format: raw',
+        hint,
         at,
       });
     });

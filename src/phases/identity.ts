@@ -67,6 +67,8 @@ export interface IdentityWish extends Deployment {
   readonly mailPassword?: string;
   /** With which Keystone binds to the directory. */
   readonly ldapPassword?: string;
+  /** The files that `backups` names, by the names of their secrets. */
+  readonly backupSecrets?: ReadonlyMap<string, string>;
   /** What all boards let in, where none was kept for each: those of twins. */
   readonly access?: { readonly bmc?: { readonly password: string } };
 }
@@ -133,6 +135,7 @@ export function identityWish(
     cephKeys,
     mailPassword,
     ldapPassword,
+    backupSecrets,
     access,
   }: Omit<IdentityWish, 'deployed' | 'renew'>,
   deployed: readonly Deployed[],
@@ -147,6 +150,7 @@ export function identityWish(
     ...(cephKeys === undefined ? {} : { cephKeys }),
     ...(mailPassword === undefined ? {} : { mailPassword }),
     ...(ldapPassword === undefined ? {} : { ldapPassword }),
+    ...(backupSecrets === undefined ? {} : { backupSecrets }),
     ...(access === undefined ? {} : { access }),
   };
 }
@@ -156,6 +160,7 @@ function broughtSecrets(wish: IdentityWish): ReadonlyMap<string, string> {
   const { mailPassword, ldapPassword } = wish;
   return new Map([
     ...secretsOfCeph(wish),
+    ...(wish.backupSecrets ?? []),
     ...(mailPassword === undefined ? [] : [[MAIL_SECRET, mailPassword] as const]),
     ...(ldapPassword === undefined ? [] : [[LDAP_SECRET, ldapPassword] as const]),
   ]);

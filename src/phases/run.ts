@@ -70,6 +70,8 @@ export interface RunInput {
   readonly mailPassword?: string;
   /** With which Keystone binds to the directory. */
   readonly ldapPassword?: string;
+  /** The files that `backups` names, by the names of their secrets. */
+  readonly backupSecrets?: ReadonlyMap<string, string>;
 }
 
 export interface Run {

@@ -8,10 +8,10 @@ import { sha256Hex } from '../lib/hash.ts';
 import { HastackError } from '../model/error.ts';
 import { quote, sh } from '../remote/shell.ts';
 import type { Session } from '../remote/transport.ts';
+import { STATE_COPIES as DIRECTORY, stateCopyPath as copyPath } from '../model/host-state.ts';
 import { sealedState } from '../store/state-bundle.ts';
 import type { SealedState } from '../store/state-bundle.ts';
 
-const DIRECTORY = '/var/lib/hastack/state';
 const SECONDS = 20;
 
 /** `missing`: only to hosts that have none. What an apply that may fail leaves behind must not push out a good copy. */
@@ -107,8 +107,4 @@ mv -fT ${quote(`${path}.tmp`)} ${quote(path)}
 printf '%s\\n' ${quote(about)} >${quote(`${path}.sum.tmp`)}
 mv -fT ${quote(`${path}.sum.tmp`)} ${quote(`${path}.sum`)}
 `;
-}
-
-function copyPath(cluster: string): string {
-  return `${DIRECTORY}/${cluster}.age`;
 }

@@ -9,6 +9,7 @@ import { openWatchLog } from '../store/watch-log.ts';
 import { Access } from './access.ts';
 import type { AccessRole } from './access.ts';
 import { Background } from './background.ts';
+import { BackupsDesk } from './backups.ts';
 import type { Cloud } from './cloud.ts';
 import { desktopUse } from './desktop-use.ts';
 import { Doctor } from './doctor.ts';
@@ -77,7 +78,8 @@ export async function openConsole(options: ConsoleOptions): Promise<Console> {
   };
   const desktops = new KeptAnswer(within.clock, async () => desktopUse(within));
   const usage = new KeptAnswer(within.clock, async () => recentUsage(within));
-  const desks = { hosts, desktops, usage, maintenance, replacing, doctor: new Doctor(within) };
+  const backups = new BackupsDesk(within);
+  const desks = { hosts, desktops, usage, maintenance, replacing, doctor: new Doctor(within), backups };
   const tasks = new Tasks({ ...work, twins, drilling });
   const now = (): string => new Date(input.clock.now()).toISOString();
   const routes = routesOf({ ...desks, tasks, live, access, log, records, cloud, drains, now });

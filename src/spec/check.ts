@@ -89,6 +89,7 @@ const RULE_IDS: ReadonlySet<string> = new Set(SPEC_RULES.map(({ id }) => id));
 /** Rules that judge what can be deployed and how well it survives: no reason not to look at such a cluster. */
 const JUDGEMENTS: ReadonlySet<string> = new Set<`spec.${SpecRuleFile}`>([
   'spec.acme',
+  'spec.backups',
   'spec.database-elsewhere',
   'spec.existing-ceph',
   'spec.identity-driver',

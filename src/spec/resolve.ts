@@ -3,6 +3,7 @@
 import type { Cluster, Host, Network, NetworkUse } from '../model/cluster.ts';
 import { BMC_PORTS, NETWORK_USES } from '../model/cluster.ts';
 import { resolveAlertReceivers } from './alert-receivers.ts';
+import { resolveBackups } from './backups.ts';
 import { Defaults } from './defaults.ts';
 import { resolveExistingCeph } from './existing-ceph.ts';
 import type { DefaultValue } from './defaults.ts';
@@ -49,7 +50,8 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
   });
   const files = resolveFiles(spec.config);
   const services = resolveServices({ spec, preset, hosts, tuning, defaults });
-  const existingCeph = resolveExistingCeph(spec, (path) => relativeTo(directory, path));
+  const beside = (path: string): string => relativeTo(directory, path);
+  const existingCeph = resolveExistingCeph(spec, beside);
   const leaves = existingCeph === undefined ? [] : ['ceph.conf'];
   const cluster: Cluster = {
     name: spec.cluster,
@@ -61,14 +63,9 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
     availability: resolveAvailability(spec, preset.engine, defaults),
     services,
     ...given('existingCeph', existingCeph),
-    ...given(
-      'alertReceivers',
-      resolveAlertReceivers(spec, (path) => relativeTo(directory, path)),
-    ),
-    ...given(
-      'ldap',
-      resolveLdap(spec, (path) => relativeTo(directory, path)),
-    ),
+    ...given('alertReceivers', resolveAlertReceivers(spec, beside)),
+    ...given('ldap', resolveLdap(spec, beside)),
+    ...given('backups', resolveBackups(spec, beside, defaults)),
     overrides: { ...files, all: withProfile(tuning, files.all, { defaults, leaves }) },
     ...resolveAccess(spec, directory, defaults),
     twinProfile: [],

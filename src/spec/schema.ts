@@ -2,6 +2,7 @@
 // `check` reads with it, the JSON Schema for editors is made from it. It fills in no defaults: resolve.ts does,
 // where each default has its reason. What depends on more than one field is a rule (rules/).
 import { z } from 'zod';
+import { backups } from './schema/backups.ts';
 import { availability, apt, config, lab, ssh, tls } from './schema/options.ts';
 import { services } from './schema/services.ts';
 import { host, network, uses, vip } from './schema/topology.ts';
@@ -52,6 +53,7 @@ export const clusterSchema = z.strictObject({
   services: services.optional(),
   config: config.optional(),
   cloud: cloud.optional(),
+  backups: backups.optional(),
   ssh: ssh.optional(),
   apt: apt.optional(),
   tls: tls.optional(),

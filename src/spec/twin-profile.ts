@@ -30,7 +30,8 @@ export interface TwinnedCluster {
 }
 
 export function layTwinProfile(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
-  const steps = [layCeph, layNfs, laySwift, layLdap, layAcme, layServices, layTunnels, layConfig, layAccess, layHosts];
+  const outside = [layCeph, layNfs, laySwift, layLdap, layAcme, layBackups];
+  const steps = [...outside, layServices, layTunnels, layConfig, layAccess, layHosts];
   let current: TwinnedCluster = { cluster, differences: [] };
   for (const step of steps) {
     const next = step(current.cluster, settings);
@@ -99,6 +100,13 @@ function layAcme(cluster: Cluster): TwinnedCluster {
     cluster: { ...cluster, tls: { ...cluster.tls, acme: { ...acme, directory: NO_DIRECTORY } } },
     differences: [difference('tls.acme.directory', { real: acme.directory, twin: NO_DIRECTORY }, reason)],
   };
+}
+
+function layBackups(cluster: Cluster): TwinnedCluster {
+  if (cluster.backups === undefined) return { cluster, differences: [] };
+  const values = { real: cluster.backups.repository, twin: 'unreachable, unless it is in the lab' };
+  const reason = 'the lab has no uplink: twins never read or write the real repository';
+  return { cluster, differences: [difference('backups.repository', values, reason)] };
 }
 
 const UNSET = "hastack's default";

@@ -39,7 +39,8 @@ const Part = z.object({
   moving: z.array(z.string()).default([]),
 });
 const Manifest = z.object({
-  hastackBackup: z.literal(1),
+  /** 2: taken by the hosts and brought back by restic, which encrypts it. Its parts are plain files. */
+  hastackBackup: z.literal([1, 2]),
   cluster: z.string(),
   startedAt: z.string(),
   finishedAt: z.string(),

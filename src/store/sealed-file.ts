@@ -3,6 +3,7 @@
 // changed byte is an error while it is read. Manual: https://age-encryption.org/v1
 import { createHash } from 'node:crypto';
 import { createReadStream, createWriteStream, existsSync, readFileSync } from 'node:fs';
+import { extname } from 'node:path';
 import { PassThrough, Readable, Transform } from 'node:stream';
 import type { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -58,8 +59,9 @@ export async function sealFile({ path, recipients, source }: Sealing): Promise<S
   return { sha256: sealed.hash(), bytes: sealed.bytes(), plainBytes: meter.bytes() };
 }
 
-/** `identity`: the text of an age identity file. */
+/** `identity`: the text of an age identity file. The parts of a scheduled backup have no suffix, and need none. */
 export async function openSealedFile(path: string, identity: string): Promise<Readable> {
+  if (extname(path) === '') return createReadStream(path);
   const decrypter = new Decrypter();
   for (const key of secretKeys(identity)) decrypter.addIdentity(key);
   const file = createReadStream(path);

@@ -6,6 +6,7 @@ import { clusterContext } from '../../src/phases/context.ts';
 import { clusterComponents } from '../../src/phases/desired.ts';
 import { fakeIdentity } from './fake-identity.ts';
 import { withAcme } from './sample-acme.ts';
+import { withBackups } from './sample-backups.ts';
 import { cloudCluster } from './sample-cluster.ts';
 
 const CONTROLLERS = { hosts: ['ctl1', 'ctl2', 'ctl3'] };
@@ -35,7 +36,7 @@ function withMirror(cluster: Cluster): Cluster {
   return { ...cluster, services: { ...cluster.services, ...more, valkey: CONTROLLERS, octavia: CONTROLLERS } };
 }
 
-export function monitoredContext(cluster = withAcme(withMirror(monitoredCluster()))): ClusterContext {
+export function monitoredContext(cluster = withBackups(withAcme(withMirror(monitoredCluster())))): ClusterContext {
   const deployed = clusterComponents(cluster, COMPONENTS);
   return clusterContext({ cluster, deployed, identity: fakeIdentity(cluster, deployed) });
 }

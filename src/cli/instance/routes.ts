@@ -1,8 +1,9 @@
 // hastack instance: what is done to single instances of the cloud.
 import { commandMap } from '../help.ts';
+import { instanceImportCommand } from './import.ts';
 import { instanceRescueCommand } from './rescue.ts';
 
 export const instanceRoutes = commandMap({
-  brief: 'Recover the data of a broken instance',
-  groups: { COMMANDS: { rescue: instanceRescueCommand } },
+  brief: 'Import virtual machines, and recover the data of instances',
+  groups: { COMMANDS: { import: instanceImportCommand, rescue: instanceRescueCommand } },
 });

@@ -9,6 +9,8 @@ import type { Texts } from '../texts/en.ts';
 import { timeOf } from '../time.ts';
 import { h } from '../view.ts';
 import type { Child, Element } from '../view.ts';
+import { backupsSection } from './backups.ts';
+import type { BackupsView } from './backups.ts';
 import { desktopsSection } from './desktops.ts';
 import { usageSection } from './usage.ts';
 
@@ -23,6 +25,8 @@ export interface Choice {
   readonly act?: InstanceAct | undefined;
   /** The address of its screen, once it was asked for. */
   readonly screen?: string | undefined;
+  /** The id of what would be restored from its backup, before that is confirmed. */
+  readonly restore?: string | undefined;
 }
 
 /** More than a screen holds; the next ones come when somebody scrolls to the end (browser.ts). */
@@ -34,6 +38,7 @@ export interface InstancesView {
   readonly known: Catalogue | undefined;
   readonly desktops?: DesktopUse | undefined;
   readonly usage?: Usage | undefined;
+  readonly backups: Pick<BackupsView, 'known' | 'now' | 'restore'>;
   readonly choice: Choice;
   readonly mayAct: boolean;
   readonly choose: (change: Partial<Choice>) => void;
@@ -51,6 +56,7 @@ export function instancesScreen(view: InstancesView): readonly Child[] {
   return [
     desktopsSection(view.desktops, texts),
     usageSection(view.usage, texts),
+    backups(view),
     h(
       'section',
       { key: 'instances' },
@@ -73,6 +79,11 @@ export function instancesScreen(view: InstancesView): readonly Child[] {
         h('button', { class: 'earlier', on: { click: () => view.choose({ most: choice.most + SHOWN }) } }, say.more),
     ),
   ];
+}
+
+function backups({ backups: own, choice, choose, mayAct, texts }: InstancesView): Child {
+  const ask = (restore: string | undefined): void => choose({ restore });
+  return backupsSection({ ...own, words: choice.words, asked: choice.restore, ask, mayAct, texts });
 }
 
 function finder({ known, choice, choose, texts }: InstancesView): Element {

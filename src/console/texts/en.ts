@@ -1,6 +1,7 @@
 // Every sentence of the console, in English. Other languages have the same keys (languages.ts).
 import { formatDuration, listed, plural } from '../../lib/text.ts';
 import { CAPABILITY_WORDS, EVACUATION_WORDS, WITHOUT } from '../../model/user-words.ts';
+import { EN_BACKUPS } from './backups.ts';
 import { EN_DESKTOPS } from './desktops.ts';
 import { EN_USAGE } from './usage.ts';
 import { EN_COMPONENTS } from './en-names.ts';
@@ -15,6 +16,7 @@ export const EN = {
   components: EN_COMPONENTS,
   desktops: EN_DESKTOPS,
   usage: EN_USAGE,
+  backups: EN_BACKUPS,
   /** Titles of drills by their names; where there is none it is called as its report does. */
   drills: {} as Readonly<Record<string, string>>,
 
@@ -318,6 +320,7 @@ export const EN = {
       move: (instance: string) => `${instance} was live-migrated`,
       snapshot: (instance: string) => `A snapshot of ${instance} was started`,
       screen: (instance: string) => `The VNC console of ${instance} was opened`,
+      restore: (name: string) => `A restore of ${name} was started`,
       drain: (host: string) => `${host} was drained`,
       use: (host: string) => `${host} takes instances again`,
     },

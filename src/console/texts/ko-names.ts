@@ -44,6 +44,8 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   usage: '사용량 기록기',
   certificates: '인증서',
   acme: 'ACME 인증서',
+  backups: '예약 백업',
+  'backup-agent': '백업 에이전트',
   mariadb: 'MariaDB',
   'rabbitmq-mirrored': 'RabbitMQ',
   'ovn-mirrored': 'OVN 데이터베이스',

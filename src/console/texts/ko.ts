@@ -1,4 +1,5 @@
 // The console in Korean.
+import { KO_BACKUPS } from './backups.ts';
 import { KO_DESKTOPS } from './desktops.ts';
 import { KO_USAGE } from './usage.ts';
 import type { Texts } from './en.ts';
@@ -17,6 +18,7 @@ export const KO: Texts = {
   components: KO_COMPONENTS,
   desktops: KO_DESKTOPS,
   usage: KO_USAGE,
+  backups: KO_BACKUPS,
   drills: KO_DRILLS,
   evacuation: KO_EVACUATION,
 
@@ -306,6 +308,7 @@ export const KO: Texts = {
       snapshot: (instance) => `${instance} 스냅샷 시작`,
       invite: (role) => `${role} 역할의 로그인 링크 생성`,
       screen: (instance) => `${instance} VNC 콘솔 열기`,
+      restore: (name) => `${name} 복원 시작`,
       drain: (host) => `${host} 드레인`,
       use: (host) => `${host} 다시 사용`,
     },

@@ -1,5 +1,5 @@
 // What taking, looking at and restoring a backup are given: the hosts, time, and where events go.
-import type { Backup } from '../../model/backup.ts';
+import type { NamedBackup } from '../../model/backup.ts';
 import type { Clock, RandomBytes } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
 import type { Emit } from '../../model/event.ts';
@@ -16,10 +16,7 @@ export interface BackupTools {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The part of a component. */
-export interface NamedBackup extends Backup {
-  readonly name: string;
-}
+export type { NamedBackup };
 
 /** A stream may stand still for so long: a server writes its dirty pages, a member prepares. */
 export const SILENCE_SECONDS = 1800;

@@ -4,6 +4,7 @@ import { ACCESS_ROLES } from '../access.ts';
 import { NOTHING, route } from '../route.ts';
 import type { Route } from '../route.ts';
 import { actRoutes } from './acts.ts';
+import { backupRoutes } from './backups.ts';
 import type { Behind } from './behind.ts';
 import { cloudRoutes } from './cloud.ts';
 import { maintenanceRoutes } from './maintenance.ts';
@@ -19,6 +20,7 @@ export function routesOf(behind: Behind): readonly Route[] {
     ...recordRoutes(behind),
     ...cloudRoutes(behind),
     usageRoute(behind),
+    ...backupRoutes(behind),
     ...actRoutes(behind),
     ...maintenanceRoutes(behind),
     ...replacementRoutes(behind),

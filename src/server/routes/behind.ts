@@ -3,6 +3,7 @@ import type { DesktopUse } from '../../console/contract/desktops.ts';
 import type { Usage } from '../../console/contract/usage.ts';
 import type { WatchLog } from '../../store/watch-log.ts';
 import type { Access } from '../access.ts';
+import type { BackupsDesk } from '../backups.ts';
 import type { Cloud } from '../cloud.ts';
 import type { Drains } from '../drain.ts';
 import type { Doctor } from '../doctor.ts';
@@ -25,6 +26,7 @@ export interface Behind {
   readonly hosts: HostsDesk;
   readonly desktops: KeptAnswer<DesktopUse>;
   readonly usage: KeptAnswer<Usage>;
+  readonly backups: BackupsDesk;
   readonly maintenance: Maintenance;
   readonly replacing: Replacing;
   readonly tasks: Tasks;

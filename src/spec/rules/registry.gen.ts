@@ -3,6 +3,7 @@ import acme from './acme.ts';
 import addressOutsideNetwork from './address-outside-network.ts';
 import alertsUnheard from './alerts-unheard.ts';
 import amphora from './amphora.ts';
+import backups from './backups.ts';
 import bmcSystem from './bmc-system.ts';
 import cephStorage from './ceph-storage.ts';
 import certificateWithoutKey from './certificate-without-key.ts';
@@ -75,6 +76,7 @@ export const SPEC_RULES = [
   addressOutsideNetwork,
   alertsUnheard,
   amphora,
+  backups,
   bmcSystem,
   cephStorage,
   certificateWithoutKey,
@@ -148,6 +150,7 @@ export type SpecRuleFile =
   | 'address-outside-network'
   | 'alerts-unheard'
   | 'amphora'
+  | 'backups'
   | 'bmc-system'
   | 'ceph-storage'
   | 'certificate-without-key'

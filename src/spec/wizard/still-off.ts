@@ -22,7 +22,7 @@ export const BACKUPS_OFF: Gap = {
   message: 'Backups are off.',
   impact: 'Deleted or damaged data cannot be restored.',
   remediation:
-    'Schedule `hastack backup --to DIR`, and back up images, volumes and instance disks separately (docs/guide/backup.md).',
+    'Add `backups:` (docs/guide/scheduled-backups.md), or schedule `hastack backup --to DIR` for the control plane alone.',
 };
 
 const BACKUPS_PREPARED: Gap = {

@@ -104,6 +104,7 @@ async function writeSpec(text: string): Promise<string> {
   // The guest image is built by the lab: until it is up, guest.raw is blank too.
   for (const image of ['blank.raw', 'guest.raw']) await writeFile(join(directory, image), Buffer.alloc(2 ** 20));
   writeDirectoryFiles(directory);
+  await writeFile(join(directory, 'backups.key'), 'the key of the twins\n');
   await writeFile(join(directory, 'cluster.yaml'), text);
   return join(directory, 'cluster.yaml');
 }

@@ -1,6 +1,7 @@
 // Every alert that a cluster can have.
 import type { ClusterContext } from '../../../model/component.ts';
 import type { Alert } from './alert.ts';
+import { backups } from './backups.ts';
 import { balancers } from './balancers.ts';
 import { care } from './care.ts';
 import { ceph } from './ceph.ts';
@@ -17,5 +18,5 @@ import { telemetry } from './telemetry.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
   const subjects = [hosts, balancers, database, mirror, messaging, pacemaker, ceph, objects, desktops, telemetry];
-  return [...subjects, loadBalancers, care, itself].flatMap((alerts) => alerts(ctx));
+  return [...subjects, loadBalancers, care, backups, itself].flatMap((alerts) => alerts(ctx));
 }

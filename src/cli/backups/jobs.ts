@@ -1,0 +1,65 @@
+// hastack backups run, hastack backups prove, and what all commands of the group share.
+import type * as flows from '../../flows/scheduled-backups.ts';
+import type { RunInput } from '../../phases/run.ts';
+import type * as texts from '../../render/backups.ts';
+import { command } from '../command.ts';
+import type { Call, NoFlags } from '../command.ts';
+import { word } from '../guest-image.ts';
+import { prepareRun } from '../run-input.ts';
+import { specArgument } from '../spec-argument.ts';
+
+export const runCommand = command<NoFlags, [string]>({
+  brief: 'Back up everything now',
+  usage: '[--lab] [SPEC]',
+  description: [
+    'Does what a scheduled run does, including retention, but no proofs. Guests are frozen or paused for a moment.',
+    'Exits 1 when anything failed, and 5 while another run is under way.',
+  ].join('\n'),
+  examples: [{ command: 'hastack backups run', does: 'after the first apply, or before a risky change' }],
+  uses: ['lab', 'state'],
+  positional: { kind: 'tuple', parameters: [specArgument] },
+  run: async (call, spec) => runJob(call, spec, { command: 'run', request: {} }),
+});
+
+export const proveCommand = command<{ readonly instance?: string }, [string]>({
+  brief: 'Restore a backup on an isolated network and boot it',
+  usage: '[--instance NAME] [--lab] [SPEC]',
+  description: [
+    'Waits up to ten minutes for the guest agent, a login prompt or an open port, then deletes the copy.',
+    'Exits 1 when the backup is damaged or the guest shows no life.',
+  ].join('\n'),
+  examples: [{ command: 'hastack backups prove --instance web', does: 'its newest backup' }],
+  uses: ['lab', 'state'],
+  flags: { instance: word('NAME', 'Its name or id; the one whose turn it is unless given') },
+  positional: { kind: 'tuple', parameters: [specArgument] },
+  run: async (call, spec) => runJob(call, spec, { command: 'prove', request: { instance: call.flags.instance } }),
+});
+
+export async function runJob(call: Call<object>, spec: string, job: Omit<flows.BackupJob, 'say'>): Promise<number> {
+  return withBackups(call, spec, async (input, { backupJobFlow, jobText }) => {
+    const result = await backupJobFlow(input, { ...job, say: (line) => call.world.stderr.write(`${line}\n`) });
+    return { ok: result.errors.length === 0, json: result, text: jobText(result) };
+  });
+}
+
+interface Outcome {
+  readonly ok: boolean;
+  readonly json: object;
+  readonly text: string;
+}
+
+export async function withBackups(
+  call: Call<object>,
+  spec: string,
+  act: (input: RunInput, modules: typeof flows & typeof texts) => Promise<Outcome>,
+): Promise<number> {
+  const prepared = await prepareRun(call, { spec, command: 'backups', emit: () => undefined, withoutFiles: true });
+  if ('entered' in prepared) return prepared.entered;
+  const modules = {
+    ...(await import('../../flows/scheduled-backups.ts')),
+    ...(await import('../../render/backups.ts')),
+  };
+  const { ok, json, text } = await act(prepared.input, modules);
+  call.world.stdout.write(call.flags.json ? `${JSON.stringify(json)}\n` : text);
+  return ok ? 0 : 1;
+}

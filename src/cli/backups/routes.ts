@@ -1,0 +1,18 @@
+// hastack backups: the scheduled backups that the hosts take.
+import { commandMap } from '../help.ts';
+import { proveCommand, runCommand } from './jobs.ts';
+import { listCommand, statusCommand } from './look.ts';
+import { restoreCommand } from './restore.ts';
+
+export const backupsRoutes = commandMap({
+  brief: 'Scheduled backups of instances and volumes: show, take, prove, restore',
+  groups: {
+    COMMANDS: {
+      status: statusCommand,
+      list: listCommand,
+      run: runCommand,
+      prove: proveCommand,
+      restore: restoreCommand,
+    },
+  },
+});

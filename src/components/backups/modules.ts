@@ -1,0 +1,44 @@
+// The Python modules, by name.
+import agent from '#programs/backups/programs/agent.py';
+import agents from '#programs/backups/programs/agents.py';
+import catalog from '#programs/backups/programs/catalog.py';
+import ceph from '#programs/backups/programs/ceph.py';
+import choice from '#programs/backups/programs/choice.py';
+import cloud from '#programs/backups/programs/cloud.py';
+import controlPlane from '#programs/backups/programs/control_plane.py';
+import disks from '#programs/backups/programs/disks.py';
+import guests from '#programs/backups/programs/guests.py';
+import inventory from '#programs/backups/programs/inventory.py';
+import job from '#programs/backups/programs/job.py';
+import proof from '#programs/backups/programs/proof.py';
+import records from '#programs/backups/programs/records.py';
+import report from '#programs/backups/programs/report.py';
+import repository from '#programs/backups/programs/repository.py';
+import restore from '#programs/backups/programs/restore.py';
+import restoring from '#programs/backups/programs/restoring.py';
+import scheduler from '#programs/backups/programs/scheduler.py';
+import settings from '#programs/backups/programs/settings.py';
+import surroundings from '#programs/backups/programs/surroundings.py';
+import take from '#programs/backups/programs/take.py';
+
+export const AGENT_MODULES = { agent, ceph, disks, guests, settings };
+
+/** Beside those of the agent. */
+export const SCHEDULER_MODULES = {
+  agents,
+  catalog,
+  choice,
+  cloud,
+  control_plane: controlPlane,
+  inventory,
+  job,
+  proof,
+  records,
+  report,
+  repository,
+  restore,
+  restoring,
+  scheduler,
+  surroundings,
+  take,
+};

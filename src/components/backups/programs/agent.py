@@ -1,0 +1,154 @@
+"""What the scheduler may ask of a host: `agent.py DIRECTORY`, with a request as JSON in SSH_ORIGINAL_COMMAND.
+
+A request names an instance, a volume or a part of the control plane, never a path or a command.
+"""
+import json
+import os
+import re
+import select
+import shutil
+import sys
+from collections.abc import Callable
+from contextlib import ExitStack, suppress
+from pathlib import Path
+
+import disks
+from ceph import Ceph
+from guests import Guest, has_backup_job, undo
+from settings import Failure, HostSettings, Json, read_host_settings, run
+
+UUID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+PATTERNS = {"instance": UUID, "network": UUID, "stored_as": f"volume-{UUID}", "backup": r"[0-9TZa-f-]+",
+            "address": r"[0-9.]+", "target": "[a-z]+"}
+# A guest's writes fail when there is no room for the blocks that they replace.
+LEAST_FREE = 2 * disks.GIB
+PORTS = (22, 3389, 80, 443)
+
+
+def answer(value: object) -> None:
+    print(json.dumps(value), flush=True)
+
+
+def hold(host: HostSettings, request: Json) -> None:
+    """Fixes all disks at one moment, and says how to read them. A backup job lasts until standard input ends."""
+    # The guest waits for this process.
+    with suppress(PermissionError):
+        os.setpriority(os.PRIO_PROCESS, 0, 0)
+    guest = Guest(host, request["instance"])
+    found: list[Json] = [{**disk, "layer": f"{request['backup']}.{n}"} for n, disk in enumerate(guest.disks())]
+    pools = [*host.disk_pools, host.volume_pool]
+    if all(disk["protocol"] == "rbd" and disk["path"].split("/")[0] in pools for disk in found):
+        ceph = Ceph(host)
+        for pool in {disk["path"].split("/")[0] for disk in found if disk["role"] != "volume"}:
+            ceph.require_trash(pool)
+        # Also after a failure, and each of them: a snapshot would keep Nova from removing the disk.
+        with ExitStack() as afterwards:
+            for disk in found:
+                if disk["role"] != "volume":
+                    afterwards.callback(ceph.detach, disk["path"], disk["layer"])
+            with guest.still(pause=len(found) > 1) as reached:
+                ceph.snapshot({disk["path"]: disk["layer"] for disk in found})
+        answer({"method": "ceph", "disks": found, **reached})
+    elif guest.is_active:
+        hold_by_job(guest, found)
+    else:
+        for disk in found:
+            disk["bytes"] = None if disk["volume"] else disks.size_of(disks.place_of_disk(host, disk))
+        answer({"method": "files", "disks": found, "consistency": "stopped"})
+
+
+def hold_by_job(guest: Guest, found: list[Json]) -> None:
+    require_room()
+    if has_backup_job(guest.uuid):
+        raise Failure("libvirt is running another backup of it")
+    with guest.guarded("job") as mark:
+        with guest.still(pause=False) as reached:
+            socket = guest.begin_job([disk["target"] for disk in found])
+        for disk in found:
+            disk["bytes"] = int(run("nbdinfo", "--size", export(socket, disk["target"])))
+        answer({"method": "job", "disks": found, **reached})
+        try:
+            while not select.select([sys.stdin], [], [], 0.5)[0]:
+                require_room()
+        finally:
+            if undo(guest.uuid, "job"):
+                mark.unlink(missing_ok=True)
+
+
+def require_room() -> None:
+    if shutil.disk_usage("/var/lib/libvirt/qemu").free < LEAST_FREE:
+        raise Failure("less than 2 GiB are free in /var/lib/libvirt for the blocks that the guest overwrites")
+
+
+def export(socket: Path, target: str) -> str:
+    return f"nbd+unix:///{target}?socket={socket}"
+
+
+def read_job(host: HostSettings, request: Json) -> None:
+    number = Guest(host, request["instance"]).xml.get("id")
+    for socket in Path("/var/lib/libvirt/qemu").glob(f"domain-{number}-*/backup.sock"):
+        os.execvp("nbdcopy", ["nbdcopy", export(socket, request["target"]), "-"])
+    raise Failure("the backup job has ended")
+
+
+def place(host: HostSettings, request: Json) -> disks.Place:
+    if "stored_as" in request:
+        return disks.place_of_volume(host, request)
+    guest = Guest(host, request["instance"])
+    if guest.is_active:
+        raise Failure("the instance was started")
+    for disk in guest.disks():
+        if disk["role"] == request["role"] != "volume":
+            return disks.place_of_disk(host, disk)
+    raise Failure(f"the instance has no {request['role']}")
+
+
+def read(host: HostSettings, request: Json) -> None:
+    os.execvp("nbdcopy", disks.reader(place(host, request)))
+
+
+def write(host: HostSettings, request: Json) -> None:
+    disks.write(place(host, request), sys.stdin.buffer, request["is_difference"])
+
+
+def life(host: HostSettings, request: Json) -> None:
+    """Only an operating system gives these signs. Firmware can send DHCP requests and answer pings."""
+    if Guest(host, request["instance"]).has_agent():
+        return answer("the guest agent connected")
+    for port in PORTS:
+        try:
+            run("ip", "netns", "exec", f"ovnmeta-{request['network']}", "bash", "-c",
+                f": </dev/tcp/{request['address']}/{port}", seconds=3)
+            return answer(f"port {port} accepted a connection")
+        except Failure:
+            continue
+    answer(None)
+
+
+def part(host: HostSettings, request: Json) -> None:
+    """Not as an argument, which every user could read."""
+    script = os.memfd_create("script", 0)
+    os.write(script, host.parts[request["part"]][request["script"]].encode())
+    os.execvp("sh", ["sh", f"/proc/self/fd/{script}"])
+
+
+VERBS: dict[str, Callable[[HostSettings, Json], object]] = {
+    "hold": hold, "read-job": read_job, "read": read, "write": write, "life": life, "part": part,
+    "find": lambda host, request: answer(bool(place(host, request))),
+}
+
+
+def main() -> None:
+    request = json.loads(os.environ["SSH_ORIGINAL_COMMAND"])
+    for key, pattern in PATTERNS.items():
+        if key in request and not re.fullmatch(pattern, request[key]):
+            raise Failure(f"{key} is not valid")
+    os.environ["LC_ALL"] = "C.UTF-8"
+    VERBS[request["verb"]](read_host_settings(Path(sys.argv[1])), request)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except (Failure, OSError) as failure:
+        sys.exit(str(failure))

@@ -1,0 +1,99 @@
+"""The repository's format, version 1: docs/guide/scheduled-backups.md describes it.
+
+A disk is a chain of layers: one raw stream, then differences. Each layer is a restic snapshot, and so is the manifest,
+which is written last. Tags hold what listing and retention need. They never name restic's ids, which `restic copy`
+and `restic repair` change.
+"""
+import json
+import secrets
+import time
+from collections.abc import Iterable
+from datetime import datetime
+from typing import NamedTuple
+from urllib.parse import quote, unquote
+
+from repository import Repository
+from settings import Failure, Json
+
+FORMAT = 1
+# After six differences a disk is read in full again.
+LONGEST_CHAIN = 7
+
+
+class Entry(NamedTuple):
+    snapshot: Json
+
+    def all(self, name: str) -> list[str]:
+        return [unquote(tag.split("=", 1)[1]) for tag in self.snapshot["tags"] if tag.startswith(f"{name}=")]
+
+    def tag(self, name: str) -> str:
+        return next(iter(self.all(name)), "")
+
+    @property
+    def time(self) -> float:
+        return datetime.fromisoformat(self.snapshot["time"]).timestamp()
+
+
+def new_id() -> str:
+    return f"{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}-{secrets.token_hex(3)}"
+
+
+def tags(cloud: str, kind: str, pairs: Iterable[tuple[str, str]]) -> list[str]:
+    return [f"{name}={quote(value, safe='')}" for name, value in
+            (("format", str(FORMAT)), ("cloud", cloud), ("kind", kind), *pairs)]
+
+
+class Catalog:
+    def __init__(self, repository: Repository, complete: bool = False) -> None:
+        self.repository = repository
+        entries = sorted(map(Entry, repository.snapshots(complete)), key=lambda entry: entry.time)
+        self.layers = {entry.tag("layer"): entry for entry in entries if entry.tag("kind") == "layer"}
+        self.backups = [entry for entry in entries if entry.tag("kind") != "layer"]
+        self.used = {layer for backup in self.backups for layer in backup.all("uses")}
+
+    def chain(self, layer: str) -> list[str]:
+        """From the raw stream up to this layer; empty unless it is whole and belongs to a finished backup."""
+        chain = [layer]
+        while chain[0] in self.layers and chain[0] in self.used:
+            if not (parent := self.layers[chain[0]].tag("parent")):
+                return chain
+            chain.insert(0, parent)
+        return []
+
+    def manifest(self, backup: Entry) -> Json:
+        if backup.tag("format") != str(FORMAT):
+            raise Failure(f"backup {backup.tag('backup')} has format {backup.tag('format')}: it needs a newer hastack")
+        manifest: Json = json.loads(self.repository.text(backup.snapshot))
+        for disk in manifest["disks"]:
+            for layer in disk["layers"]:
+                if layer not in self.layers:
+                    raise Failure(f"backup {manifest['backup']} is damaged: its layer {layer} is missing")
+        return manifest
+
+    def expire(self, cloud: str, keep: dict[str, int], proven: set[str]) -> int:
+        """Removes backups of this cloud only, then the layers that no backup uses. Returns the number of backups.
+
+        restic's policy counts only periods with a backup, so failures never push out the last one.
+        """
+        mine = f"hastack,format={FORMAT},cloud={quote(cloud, safe='')}"
+        kinds = [f"--tag={mine},kind={kind}" for kind in ("instance", "volume", "control-plane")]
+        policy = [f"--keep-{period}={count}" for period, count in keep.items()]
+        groups = self.repository.restic("forget", "--dry-run", "--no-lock", "--json", "--group-by=paths", *kinds,
+                                        *policy)
+        old = {each["id"] for group in json.loads(groups or "[]") or [] for each in group["remove"] or []}
+        gone = [each for each in self.backups if each.snapshot["id"] in old and each.tag("backup") not in proven]
+        used = {layer for backup in self.backups if backup not in gone for layer in backup.all("uses")}
+        unused = [entry for layer, entry in self.layers.items()
+                  if layer not in used and entry.tag("cloud") == cloud and entry.tag("format") == str(FORMAT)]
+        # Manifests first: a kill in between leaves only unused layers.
+        for entries in (gone, unused):
+            for start in range(0, len(entries), 500):
+                self.forget([entry.snapshot["id"] for entry in entries[start:start + 500]])
+        self.repository.restic("prune", "--quiet")
+        return len(gone)
+
+    def forget(self, ids: list[str]) -> None:
+        self.repository.restic("forget", "--quiet", *ids)
+        # restic 0.18.0 exits with 0 when the server refuses.
+        if any(snapshot["id"] in ids for snapshot in self.repository.snapshots()):
+            raise Failure("the repository refuses to remove old backups; an append-only server is not supported")

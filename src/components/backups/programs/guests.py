@@ -1,0 +1,176 @@
+"""An instance on its compute host: its disks, and how it is held still.
+
+Before anything is done to a guest, a guard starts in a unit of its own. It undoes that if this process dies or takes
+too long, and keeps trying until it has succeeded.
+Manual: https://libvirt.org/kbase/live_full_disk_backup.html, https://libvirt.org/formatbackup.html
+"""
+import fcntl
+import os
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from xml.etree import ElementTree
+
+from settings import PROGRAMS, Failure, HostSettings, Json, run
+
+FREEZE_SECONDS = 10
+# What undoes a hold, and the seconds after which its guard does so. A backup job lasts as long as its process.
+HOLDS: dict[str, tuple[str, float]] = {
+    "frozen": ("domfsthaw", 25),
+    "paused": ("resume", 15),
+    "job": ("domjobabort", float("inf")),
+}
+
+
+def virsh(*words: str, seconds: float = 40) -> str:
+    return run("virsh", "--connect=qemu:///system", *words, seconds=seconds, label=f"virsh {words[0]}")
+
+
+class Guest:
+    def __init__(self, host: HostSettings, uuid: str) -> None:
+        self.host, self.uuid = host, uuid
+        self.xml = ElementTree.fromstring(virsh("dumpxml", uuid))
+        self.state = virsh("domstate", uuid).strip()
+        self.is_active = self.xml.get("id") is not None
+
+    def has_agent(self) -> bool:
+        return self.xml.find("devices/channel/target[@name='org.qemu.guest_agent.0'][@state='connected']") is not None
+
+    def disks(self) -> list[Json]:
+        """In the guest's order. Nova makes swap and the config drive anew."""
+        found = [describe(disk, self.uuid) for disk in self.xml.findall("devices/disk[source]")]
+        return [disk for disk in found if disk["role"] not in ("disk.swap", "disk.config")]
+
+    @contextmanager
+    def still(self, pause: bool) -> Iterator[Json]:
+        """Yields the consistency that was reached; it is final afterwards. `pause`: the disks are taken one by one."""
+        reached: Json = {"consistency": "stopped" if self.state == "shut off" else "crash"}
+        started = time.monotonic()
+        may_freeze = self.state == "running" and self.has_agent()
+        # Its guard could thaw the guest in the middle of this freeze.
+        if may_freeze and any(Path(self.host.run).glob(f"{self.uuid}.frozen.*")):
+            may_freeze, reached["note"] = False, "the guest was not frozen: its agent has not confirmed the last thaw"
+        with self.hold("frozen", may_freeze, reached) as frozen:
+            with self.hold("paused", self.state == "running" and pause and not frozen, reached):
+                reached["consistency"] = "frozen" if frozen else reached["consistency"]
+                yield reached
+        reached["heldSeconds"] = round(time.monotonic() - started, 2)
+
+    @contextmanager
+    def hold(self, kind: str, wanted: bool, reached: Json) -> Iterator[bool]:
+        if not wanted:
+            yield False
+            return
+        started = time.monotonic()
+        with self.guarded(kind) as mark:
+            try:
+                virsh("domfsfreeze" if kind == "frozen" else "suspend", self.uuid, seconds=FREEZE_SECONDS)
+                held = True
+            except Failure as failure:
+                if kind == "paused":
+                    raise
+                reached["note"] = f"the guest was not frozen: {failure}"
+                held = False
+            try:
+                yield held
+                if held and time.monotonic() - started >= HOLDS[kind][1]:
+                    raise Failure(f"the guest could not stay {kind} until all disks were taken")
+            finally:
+                if undo(self.uuid, kind):
+                    mark.unlink(missing_ok=True)
+                elif held and kind == "frozen":
+                    # Windows thaws by itself after ten seconds, and reports that here.
+                    reached.update(consistency="crash", note="the guest agent did not confirm the thaw")
+
+    @contextmanager
+    def guarded(self, kind: str) -> Iterator[Path]:
+        """The guard acts when the mark is still there and no longer locked."""
+        Path(self.host.run).mkdir(mode=0o700, exist_ok=True)
+        mark = Path(self.host.run) / f"{self.uuid}.{kind}.{os.getpid()}"
+        with open(mark, "w") as file:
+            fcntl.flock(file, fcntl.LOCK_EX)
+            run("systemd-run", "--quiet", "--collect", f"--unit=hastack-backups-guard-{mark.name}",
+                "--property=Restart=on-failure", sys.executable, "-B", str(PROGRAMS / "guests.py"), str(mark))
+            yield mark
+
+    def begin_job(self, targets: list[str]) -> Path:
+        """Exports the disks as they are now by NBD, and returns the socket. libvirt keeps old blocks beside it."""
+        # AppArmor lets QEMU into this directory, and libvirt removes it when the guest stops.
+        found = list(Path("/var/lib/libvirt/qemu").glob(f"domain-{self.xml.get('id')}-*"))
+        if len(found) != 1:
+            raise Failure("libvirt's directory of the guest was not found")
+        socket = found[0] / "backup.sock"
+        job = ElementTree.Element("domainbackup", mode="pull")
+        ElementTree.SubElement(job, "server", transport="unix", socket=str(socket))
+        disks = ElementTree.SubElement(job, "disks")
+        for target in targets:
+            disk = ElementTree.SubElement(disks, "disk", name=target, backup="yes", type="file")
+            ElementTree.SubElement(disk, "scratch", file=str(found[0] / f"backup-{target}.qcow2"))
+        request = found[0] / "backup.xml"
+        request.write_bytes(ElementTree.tostring(job))
+        virsh("backup-begin", self.uuid, str(request), seconds=FREEZE_SECONDS)
+        return socket
+
+
+def describe(disk: ElementTree.Element, uuid: str) -> Json:
+    def value(element: str, name: str) -> str:
+        found = disk.find(element)
+        return "" if found is None else found.get(name, "")
+
+    path = value("source", "file") or value("source", "dev") or value("source", "name")
+    volume = disk.findtext("serial")
+    return {
+        "role": "volume" if volume else Path(path).name.removeprefix(f"{uuid}_"),
+        "volume": volume,
+        "target": value("target", "dev"),
+        "bus": value("target", "bus"),
+        "device": disk.get("device"),
+        "format": value("driver", "type"),
+        "protocol": value("source", "protocol"),
+        "path": path,
+    }
+
+
+def has_backup_job(uuid: str) -> bool:
+    return "Backup" in virsh("domjobinfo", uuid).split()
+
+
+def undo(uuid: str, kind: str) -> bool:
+    """True when nothing is left to undo."""
+    try:
+        if uuid not in virsh("list", "--uuid", *(["--state-paused"] if kind == "paused" else [])).split():
+            return True
+        # Any other job is a migration or the like, and not ours.
+        if kind != "job" or has_backup_job(uuid):
+            virsh(HOLDS[kind][0], uuid, seconds=FREEZE_SECONDS)
+        return True
+    except Failure as failure:
+        print(failure, file=sys.stderr, flush=True)
+        return False
+
+
+def guard(mark: Path) -> None:
+    uuid, kind, _ = mark.name.split(".")
+    deadline = time.monotonic() + HOLDS[kind][1]
+    while mark.exists() and is_locked(mark) and time.monotonic() < deadline:
+        time.sleep(0.2)
+    while mark.exists() and not undo(uuid, kind):
+        time.sleep(5)
+    mark.unlink(missing_ok=True)
+
+
+def is_locked(mark: Path) -> bool:
+    try:
+        with open(mark) as file:
+            fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        return False
+    except FileNotFoundError:
+        return False
+    except BlockingIOError:
+        return True
+
+
+if __name__ == "__main__":
+    guard(Path(sys.argv[1]))

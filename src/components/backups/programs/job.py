@@ -1,0 +1,221 @@
+"""One run: control plane, instances and volumes, proofs, retention. It records each outcome as it goes."""
+import subprocess
+import time
+import traceback
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from catalog import Catalog
+from ceph import Ceph
+from cloud import Cloud
+from control_plane import take_control_plane
+from inventory import Inventory, Subject, take_inventory
+from proof import prove
+from records import Records
+from repository import LOCKED, Repository, RepositoryFailure
+from restore import clean_up
+from settings import Failure, Json, Settings, log
+from take import Taker
+
+LANE = "backup"
+CONTROL_PLANE = "control-plane"
+RETRY_SECONDS = 3600
+EXPECTED = (Failure, OSError, subprocess.TimeoutExpired)
+
+
+class Job:
+    """The caller holds the lease. What has a backup from after `since` is not backed up again."""
+
+    def __init__(self, settings: Settings, records: Records, since: float) -> None:
+        self.settings, self.records, self.since = settings, records, since
+        self.repository, self.cloud = Repository(settings), Cloud(settings)
+        self.cloud_id = records.get("cloud")["id"]
+        self.is_open = False
+        self.errors: list[str] = []
+        self.failed: list[str] = []
+
+    def run(self, proofs: int) -> list[str]:
+        """Returns all errors."""
+        # If this process dies, another host goes on.
+        self.records.update("run", host=self.settings.host.name, started=time.time(), finished=None,
+                            since=self.since, retryAt=time.time() + 60)
+        inventory = None
+        if "compute" in self.settings.endpoints:
+            with self.noting("listing instances"):
+                inventory = self.inventory()
+                self.sweep(inventory.images)
+            with self.noting("removing the last proof"):
+                clean_up(self.cloud, self.records, LANE)
+        with self.noting("backups"):
+            self.open()
+            self.control_plane()
+            if inventory:
+                self.instances([each for each in inventory.subjects if not each.not_covered])
+                self.prove(self.due_proofs(proofs))
+        if self.is_open:
+            if inventory:
+                self.sweep(inventory.images)
+            self.expire()
+        errors = self.errors + self.failed
+        self.records.update("run", finished=time.time(), errors=self.errors,
+                            retryAt=time.time() + RETRY_SECONDS if errors else None)
+        return errors
+
+    @contextmanager
+    def noting(self, what: str) -> Iterator[None]:
+        try:
+            yield
+        except Exception as failure:
+            self.errors.append(f"{what}: {reason_of(failure)}")
+            log(f"FAILED {self.errors[-1]}")
+
+    @contextmanager
+    def about(self, subject: str, label: str) -> Iterator[None]:
+        """One failure does not stop the others, unless it is the repository's."""
+        try:
+            yield
+        except RepositoryFailure:
+            raise
+        except Exception as failure:
+            reason = reason_of(failure)
+            self.records.update(f"subject/{subject}", error=reason)
+            self.failed.append(f"{label}: {reason}")
+            log(f"FAILED {label}: {reason}")
+
+    def open(self) -> None:
+        self.repository.open(may_create=self.records.get("cloud").get("repository") != self.settings.repository)
+        self.records.update("cloud", repository=self.settings.repository)
+        self.is_open = True
+
+    def is_done(self, record: Json) -> bool:
+        return (record.get("backedUp") or 0) >= self.since and not record.get("error")
+
+    def control_plane(self) -> None:
+        name = f"subject/{CONTROL_PLANE}"
+        if self.is_done(self.records.get(name)):
+            return
+        with self.about(CONTROL_PLANE, "control plane"):
+            # Restoring such a database would make the finished restore look abandoned, and it would be removed.
+            if self.records.get("pending/restore"):
+                raise Failure("it waits for the end of a restore")
+            started = time.time()
+            backup, missing = take_control_plane(self.settings, self.repository, self.cloud_id)
+            self.records.update(name, backup=backup, backedUp=started, error=None)
+            if missing:
+                raise Failure(f"the backup lacks {'; '.join(missing)}")
+            Path(self.settings.done_mark).parent.mkdir(parents=True, exist_ok=True)
+            Path(self.settings.done_mark).touch()
+            log(f"backed up the control plane: {backup}")
+
+    def inventory(self) -> Inventory:
+        inventory = subjects, _, unmatched = take_inventory(self.cloud, self.settings.projects)
+        self.errors += [f"backups.projects: no project matches {pattern}" for pattern in unmatched]
+        known = self.records.under("subject")
+        for gone in known.keys() - {each.id for each in subjects} - {CONTROL_PLANE}:
+            self.records.remove(f"subject/{gone}")
+        for each in subjects:
+            self.records.update(f"subject/{each.id}", kind=each.kind, name=each.name, project=each.project["name"],
+                                seen=known.get(each.id, {}).get("seen", time.time()), notCovered=each.not_covered,
+                                provable=each.provable, **({"error": None} if each.not_covered else {}),
+                                **({} if each.provable else {"proofError": None}))
+            if each.not_covered:
+                log(f"not covered: {label_of(each)}: {each.not_covered}")
+        return inventory
+
+    def sweep(self, images: set[str]) -> None:
+        """Needs no repository: the records say which snapshots the next backups build on."""
+        if not self.settings.host.ceph:
+            return
+        with self.noting("removing snapshots"):
+            bases = self.bases()
+            pool = self.settings.host.volume_pool
+            if errors := Ceph(self.settings.host).sweep(bases, {f"{pool}/{image}" for image in images}):
+                raise Failure("; ".join(errors[:3]))
+
+    def bases(self) -> set[str]:
+        return {layer for record in self.records.under("subject").values() for layer in record.get("layers", [])}
+
+    def instances(self, subjects: list[Subject]) -> None:
+        catalog, known = Catalog(self.repository), self.records.under("subject")
+        # The longest unprotected first, in case the run does not get to its end.
+        for subject in sorted(subjects, key=lambda each: known[each.id].get("backedUp") or 0):
+            record = known[subject.id]
+            if self.is_done(record):
+                continue
+            with self.about(subject.id, label_of(subject)):
+                started = time.time()
+                # Not on top of a chain that could not be restored.
+                full = bool(record.get("proofError")) and record["triedBackup"] == record["backup"]
+                try:
+                    manifest = Taker(self.cloud, catalog, self.cloud_id, full).take(subject)
+                except Failure:
+                    if self.was_deleted(subject):
+                        self.records.remove(f"subject/{subject.id}")
+                        continue
+                    raise
+                self.records.update(f"subject/{subject.id}", backup=manifest["backup"], backedUp=started, error=None,
+                                    consistency=manifest["consistency"], note=manifest.get("note"),
+                                    layers=[disk["layers"][-1] for disk in manifest["disks"]])
+                log(f"backed up {label_of(subject)}: {manifest['consistency']}, "
+                    f"{manifest['storedBytes'] / 1e6:.1f} MB new, {time.time() - started:.0f} s")
+
+    def was_deleted(self, subject: Subject) -> bool:
+        service, path = ("compute", "/servers") if subject.kind == "instance" else ("volumev3", "/volumes")
+        found = self.cloud.find(service, f"{path}/{subject.id}")
+        return found is None or "deleting" in (found["status"], found.get("OS-EXT-STS:task_state"))
+
+    def due_proofs(self, count: int) -> list[str]:
+        """In turn. A retry of the run does only those that are still missing."""
+        tried = {uuid: record.get("proofTried") or 0 for uuid, record in self.records.under("subject").items()
+                 if record.get("provable") and record.get("backup")}
+        done = sum(at >= self.since for at in tried.values())
+        waiting = sorted((uuid for uuid in tried if tried[uuid] < self.since), key=tried.__getitem__)
+        return waiting[:max(0, count - done)]
+
+    def prove(self, instances: list[str]) -> list[str]:
+        """Returns the failures. They stay on record until a proof succeeds; the run is not repeated for them."""
+        catalog, failures = Catalog(self.repository), []
+        for uuid in instances:
+            name = f"subject/{uuid}"
+            record = self.records.get(name)
+            label = f"{record['project']}/{record['name']}"
+            self.records.update(name, proofTried=time.time(), triedBackup=record["backup"])
+            try:
+                backup = next((each for each in catalog.backups if each.tag("backup") == record["backup"]), None)
+                if backup is None:
+                    raise Failure(f"backup {record['backup']} is no longer in the repository")
+                sign = prove(self.cloud, self.records, catalog, backup)
+                self.records.update(name, proven=time.time(), provenBackup=record["backup"], proofError=None)
+                log(f"proved {label}: {sign}")
+            except Exception as failure:
+                self.records.update(name, proofError=reason_of(failure))
+                failures.append(f"proof of {label}: {failure}")
+                log(f"FAILED {failures[-1]}")
+        return failures
+
+    def expire(self) -> None:
+        if self.records.holder("restore"):
+            return log("retention waits for the next run: a restore is reading")
+        proven = {record.get("provenBackup", "") for record in self.records.under("subject").values()}
+        with self.noting("retention"):
+            try:
+                # The layers of a manifest that cannot be read just now would look unused.
+                catalog = Catalog(self.repository, complete=True)
+                log(f"retention removed {catalog.expire(self.cloud_id, self.settings.keep, proven)} backups")
+            except RepositoryFailure as failure:
+                if failure.code != LOCKED:
+                    raise
+                log("retention waits for the next run: the repository is locked")
+
+
+def reason_of(failure: Exception) -> str:
+    """A bug is recorded as well: a crash would only start the run again."""
+    if isinstance(failure, EXPECTED):
+        return str(failure)
+    traceback.print_exception(failure)
+    return f"unexpected error: {failure!r}"
+
+
+def label_of(subject: Subject) -> str:
+    return f"{subject.kind} {subject.project['name']}/{subject.name or subject.id}"

@@ -1,0 +1,154 @@
+"""The restic repository. Manual: https://restic.readthedocs.io/en/v0.18.0/075_scripting.html"""
+import json
+import os
+import signal
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import IO, Any
+
+from settings import Failure, Json, Settings, last_line
+
+MISSING, LOCKED, WRONG_KEY = 10, 11, 12
+# restic would retry a failing request for 15 minutes, for every disk anew.
+PATIENCE = 60
+WATCH_SECONDS = 2
+
+Watch = Callable[[], None]
+
+
+class RepositoryFailure(Failure):
+    """No other backup would succeed either."""
+
+    def __init__(self, message: str, code: int = 1) -> None:
+        super().__init__(message)
+        self.code = code
+
+
+class Repository:
+    def __init__(self, settings: Settings) -> None:
+        self.settings = settings
+        self.environment = {"PATH": os.environ["PATH"], "RESTIC_REPOSITORY": settings.repository,
+                            "RESTIC_CACHE_DIR": f"{settings.work}/cache", "TZ": "UTC",
+                            **json.loads(settings.credentials)}
+
+    def open(self, may_create: bool = False) -> None:
+        """`may_create` only the first time: a repository that has vanished must not be replaced silently."""
+        location = self.settings.repository
+        if location.startswith("/") and not is_mounted(Path(location)):
+            raise RepositoryFailure(f"{location} is on this host's own system disk: mount the storage there")
+        try:
+            self.restic("cat", "config", "--no-lock", seconds=2 * PATIENCE)
+        except RepositoryFailure as failure:
+            if failure.code != MISSING or not may_create:
+                raise
+            self.restic("init")
+        # Only the locks of dead processes.
+        self.restic("unlock")
+
+    def snapshots(self, complete: bool = False) -> list[Json]:
+        """`complete`: fails unless all of them can be read. restic leaves out the others, and exits with 0."""
+        fatal = ("Ignoring ", "could not load snapshots") if complete else ()
+        return list(json.loads(self.restic("snapshots", "--json", "--no-lock", "--tag=hastack", fatal=fatal)))
+
+    def save(self, name: str, tags: list[str], command: list[str], watch: Watch | None = None) -> Json:
+        """Stores the command's output, unless it fails. Returns restic's summary."""
+        return self.backup(tags, [f"--stdin-filename={name}", "--stdin-from-command", "--", *command], watch=watch)
+
+    def backup(self, tags: list[str], words: list[str], **options: Any) -> Json:
+        output = self.restic("backup", "--json", "--quiet", "--retry-lock=30m", f"--host={self.settings.cluster}",
+                             f"--tag={','.join(['hastack', *tags])}", *words, **options)
+        return dict(json.loads(last_line(output)))
+
+    def text(self, snapshot: Json) -> str:
+        return self.restic("dump", "--no-lock", snapshot["id"], snapshot["paths"][0])
+
+    def send(self, snapshot: Json, command: list[str], watch: Watch | None = None) -> None:
+        """Pipes the snapshot's file into the command. restic checks every block against its hash."""
+        with tempfile.TemporaryFile("w+") as errors:
+            taker = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=errors, stderr=errors)
+            assert taker.stdin is not None
+            try:
+                self.restic("dump", "--no-lock", snapshot["id"], snapshot["paths"][0], output=taker.stdin, watch=watch)
+                taker.stdin.close()
+                taker.wait()
+            finally:
+                with suppress(subprocess.TimeoutExpired):
+                    taker.wait(1)
+                failed = taker.poll()
+                taker.kill()
+                taker.wait()
+                if failed:
+                    errors.seek(0)
+                    raise Failure(last_line(errors.read()))
+
+    def restic(self, *words: str, seconds: float = float("inf"), watch: Watch | None = None,
+               output: IO[bytes] | None = None, directory: Path | None = None, fatal: tuple[str, ...] = ()) -> str:
+        with tempfile.TemporaryFile("w+") as out, tempfile.NamedTemporaryFile("a") as errors:
+            process = subprocess.Popen(["restic", *self.settings.restic_options, *words], env=self.environment,
+                                       stdin=subprocess.DEVNULL, stdout=output or out, stderr=errors, cwd=directory,
+                                       process_group=0)
+            try:
+                self.wait(process, Path(errors.name), seconds, watch)
+            finally:
+                stop(process)
+            said = Path(errors.name).read_text(errors="replace")
+            if process.returncode != 0:
+                raise self.failure(process.returncode, said)
+            if warnings := [line for line in said.splitlines() if line.startswith(fatal)]:
+                raise self.failure(1, warnings[0])
+            out.seek(0)
+            return out.read()
+
+    def wait(self, process: "subprocess.Popen[bytes]", errors: Path, seconds: float, watch: Watch | None) -> None:
+        started = well = time.monotonic()
+        while True:
+            with suppress(subprocess.TimeoutExpired):
+                process.wait(WATCH_SECONDS)
+                return
+            said, now = last_line(errors.read_text(errors="replace")), time.monotonic()
+            if ", retrying after " not in said:
+                well = now
+            if now - well > PATIENCE or now - started > seconds:
+                reason = said.split(", retrying after ")[-1].split(": ", 1)[-1] if well != now else "no answer"
+                raise RepositoryFailure(f"the repository {self.settings.repository} is not usable: {reason}")
+            if watch:
+                watch()
+
+    def failure(self, code: int, errors: str) -> Failure:
+        lines = [message_of(line) for line in errors.splitlines() if line.strip()]
+        location = self.settings.repository
+        if code == WRONG_KEY:
+            return RepositoryFailure(f"the file of backups.key does not hold the key of {location}", code)
+        if code == MISSING:
+            return RepositoryFailure(f"there is no repository at {location}; `restic init` makes an empty one", code)
+        if any("command failed" in line for line in lines):
+            said = [line.split(": ", 1)[1] for line in lines if line.startswith("subprocess ")]
+            return Failure(f"the disk could not be read: {said[-1] if said else lines[-1]}")
+        fatal = next((line for line in lines if line.startswith("Fatal: ")), lines[-1] if lines else f"status {code}")
+        return RepositoryFailure(f"the repository {location} is not usable: {fatal.removeprefix('Fatal: ')}", code)
+
+
+def message_of(line: str) -> str:
+    try:
+        said = json.loads(line)
+        return str(said.get("message") or said["error"]["message"]).splitlines()[0]
+    except (ValueError, KeyError, AttributeError):
+        return line.strip()
+
+
+def stop(process: "subprocess.Popen[bytes]") -> None:
+    """With its exporter. On SIGINT restic removes its lock."""
+    for how in (signal.SIGINT, signal.SIGKILL):
+        with suppress(ProcessLookupError):
+            os.killpg(process.pid, how)
+        with suppress(subprocess.TimeoutExpired):
+            process.wait(5)
+
+
+def is_mounted(path: Path) -> bool:
+    nearest = next(each for each in (path, *path.parents) if each.exists())
+    return nearest.stat().st_dev not in (os.stat("/").st_dev, os.stat("/var").st_dev)

@@ -1,0 +1,157 @@
+"""Backs up one instance or volume: its layers, then its manifest."""
+import json
+import tempfile
+from collections.abc import Callable
+from contextlib import suppress
+
+from agents import Agents
+from catalog import FORMAT, LONGEST_CHAIN, Catalog, new_id, tags
+from ceph import PREFIX, Ceph, clone_of
+from cloud import Cloud, Refused, stored
+from disks import GIB
+from inventory import DETACHED, Subject, attached, describe_server, describe_volume
+from repository import Watch
+from settings import Failure, Json
+
+STEADY = ("ACTIVE", "SHUTOFF", "PAUSED", "SUSPENDED")
+
+
+class Taker:
+    """For one backup. `full`: it builds on no earlier one."""
+
+    def __init__(self, cloud: Cloud, catalog: Catalog, cloud_id: str, full: bool) -> None:
+        self.cloud, self.catalog, self.cloud_id, self.full = cloud, catalog, cloud_id, full
+        self.agents, self.ceph = Agents(cloud.settings), Ceph(cloud.settings.host)
+        self.id = new_id()
+        self.stored_bytes = 0
+        # Snapshots that the new ones replace, once the manifest is there.
+        self.superseded: list[tuple[str, str]] = []
+
+    def take(self, subject: Subject) -> Json:
+        content = self.instance(subject.id) if subject.kind == "instance" else self.volume(subject.id)
+        manifest: Json = {"format": FORMAT, "backup": self.id, "kind": subject.kind, "id": subject.id,
+                          "name": subject.name, "project": subject.project, "storedBytes": self.stored_bytes,
+                          **content}
+        disks = manifest["disks"]
+        pairs = [("backup", self.id), ("subject", subject.id), ("name", subject.name),
+                 ("project", subject.project["id"]), ("project-name", subject.project["name"]),
+                 ("consistency", manifest["consistency"]),
+                 *(("uses", layer) for disk in disks for layer in disk["layers"]),
+                 *(("volume", f"{disk['volume']['id']} {disk['volume']['name'] or ''}")
+                   for disk in disks if disk["volume"])]
+        with tempfile.NamedTemporaryFile("w") as file:
+            json.dump(manifest, file, indent=1)
+            file.flush()
+            self.catalog.repository.save(f"{subject.id}.json", tags(self.cloud_id, subject.kind, pairs),
+                                         ["cat", file.name])
+        for layer, image in self.superseded:
+            # The sweep tries again.
+            with suppress(Failure):
+                self.ceph.remove_snapshot(layer, image)
+        return manifest
+
+    def instance(self, uuid: str) -> Json:
+        server = self.cloud.show("compute", f"/servers/{uuid}")
+        if server["status"] not in STEADY or server["OS-EXT-STS:task_state"]:
+            raise Failure(f"it is {server['OS-EXT-STS:task_state'] or server['status']}")
+        volumes = {each: self.cloud.show("volumev3", f"/volumes/{each}") for each in attached(server)}
+        described, host = describe_server(self.cloud, server), server["OS-EXT-SRV-ATTR:host"]
+        unchanged = self.comparer("compute", f"/servers/{uuid}", state_of_server, server)
+        with self.agents.holding(host, {"instance": uuid, "backup": self.id}) as (held, is_held):
+            unchanged()
+            if {disk["volume"] for disk in held["disks"]} - {None} != set(volumes):
+                raise Failure("Nova and libvirt disagree about its volumes")
+
+            def watch() -> None:
+                is_held()
+                with suppress(Refused):
+                    unchanged()
+
+            def save(disk: Json) -> Json:
+                if held["method"] == "ceph":
+                    return self.from_ceph(disk["path"], disk["layer"], is_volume=bool(disk["volume"]))
+                if held["method"] == "files" and disk["volume"]:
+                    return self.from_cinder(volumes[disk["volume"]], disk["layer"], watch)
+                request = {"instance": uuid, "target": disk["target"], "role": disk["role"]}
+                command = self.agents.command(host, "read-job" if held["method"] == "job" else "read", request)
+                return self.save_whole(disk["layer"], disk["bytes"], command, watch)
+
+            disks = [{**{name: disk[name] for name in ("role", "target", "bus", "device")}, **save(disk),
+                      "volume": disk["volume"] and {**describe_volume(volumes[disk["volume"]]),
+                                                    **attached(server)[disk["volume"]]}} for disk in held["disks"]]
+            if held["method"] == "files":
+                unchanged()
+        # A suspended guest has not unmounted anything.
+        consistency = "crash" if server["status"] == "SUSPENDED" else held["consistency"]
+        return {"consistency": consistency, "note": held.get("note"), "heldSeconds": held.get("heldSeconds"),
+                "disks": disks, "server": described}
+
+    def volume(self, uuid: str) -> Json:
+        volume = self.cloud.show("volumev3", f"/volumes/{uuid}")
+        layer, place = f"{self.id}.0", stored(volume)
+        if volume["status"] not in (*DETACHED, *(["in-use"] if place["store"] == "rbd" else [])):
+            raise Failure(f"it is {volume['status']}")
+        if place["store"] == "rbd":
+            image = f"{self.cloud.settings.host.volume_pool}/{place['stored_as']}"
+            self.ceph.snapshot({image: layer})
+            saved = self.from_ceph(image, layer, is_volume=True)
+        else:
+            unchanged = self.comparer("volumev3", f"/volumes/{uuid}", state_of_volume, volume)
+
+            def watch() -> None:
+                with suppress(Refused):
+                    unchanged()
+
+            saved = self.from_cinder(volume, layer, watch)
+            unchanged()
+        return {"consistency": "stopped" if volume["status"] in DETACHED else "crash",
+                "disks": [{"role": "volume", "volume": describe_volume(volume), **saved}]}
+
+    def comparer(self, service: str, path: str, state: Callable[[Json], object], before: Json) -> Watch:
+        """The backup gives way to whatever the owner does."""
+        def unchanged() -> None:
+            if state(self.cloud.show(service, path)) != state(before):
+                raise Failure("it was changed during the backup")
+
+        return unchanged
+
+    def from_cinder(self, volume: Json, layer: str, watch: Watch) -> Json:
+        place = stored(volume)
+        command = self.agents.command(self.agents.host_of_volume(place), "read", place)
+        return self.save_whole(layer, volume["size"] * GIB, command, watch)
+
+    def from_ceph(self, image: str, layer: str, is_volume: bool) -> Json:
+        source = f"{image}@{PREFIX}{layer}" if is_volume else clone_of(image, layer)
+        size = self.ceph.size(source)
+        if not is_volume:
+            saved = self.save_whole(layer, size, self.ceph.export(source, None))
+            self.ceph.remove_clone(source)
+            return saved
+        earlier = [each for each in self.ceph.layers(image) if each != layer]
+        self.superseded += [(each, image) for each in earlier]
+        chain: list[str] = next(filter(None, map(self.catalog.chain, reversed(earlier))), [])
+        if self.full or not 0 < len(chain) < LONGEST_CHAIN:
+            return self.save_whole(layer, size, self.ceph.export(source, None))
+        self.save(f"{layer}.diff", [("layer", layer), ("parent", chain[-1])], self.ceph.export(source, chain[-1]))
+        return {"bytes": size, "layers": [*chain, layer]}
+
+    def save_whole(self, layer: str, size: int, command: list[str], watch: Watch | None = None) -> Json:
+        if (read := self.save(f"{layer}.raw", [("layer", layer)], command, watch)) != size:
+            raise Failure(f"{read} bytes were read of a disk of {size}")
+        return {"bytes": size, "layers": [layer]}
+
+    def save(self, name: str, pairs: list[tuple[str, str]], command: list[str], watch: Watch | None = None) -> int:
+        summary = self.catalog.repository.save(name, tags(self.cloud_id, "layer", pairs), command, watch)
+        self.stored_bytes += summary["data_added_packed"]
+        return int(summary["total_bytes_processed"])
+
+
+def state_of_server(server: Json) -> object:
+    # The time also reveals a start and a stop between two looks.
+    stopped = server["updated"] if server["status"] in ("SHUTOFF", "SUSPENDED") else None
+    return (server["status"], server["OS-EXT-STS:task_state"], server["OS-EXT-SRV-ATTR:host"],
+            sorted(attached(server)), stopped)
+
+
+def state_of_volume(volume: Json) -> object:
+    return volume["status"], volume["updated_at"], stored(volume)

@@ -1,0 +1,99 @@
+"""A model of the OpenStack APIs, for interrupting a restore at every request. It proves nothing about the APIs."""
+import copy
+import uuid
+from typing import Any
+from urllib.parse import parse_qsl
+
+from cloud import Refused
+from settings import Json
+
+ME = "scheduler"
+FILTERS = ("name", "project_id", "description", "device_id", "domain_id")
+DEFAULTS: dict[str, Json] = {
+    "servers": {"status": "ACTIVE", "OS-EXT-STS:task_state": None, "OS-EXT-SRV-ATTR:host": "cmp1", "locked": False},
+    "volumes": {"status": "available", "encrypted": False, "os-vol-host-attr:host": "ctl1@rbd#rbd"},
+    "networks": {"shared": False, "subnets": []},
+    "ports": {"fixed_ips": [{"ip_address": "192.168.1.99"}]},
+    "security-groups": {"security_group_rules": []},
+    "flavors": {"OS-FLV-DISABLED:disabled": False},
+    "images": {"status": "queued"},
+}
+ACTIONS: dict[str, Json] = {"lock": {"locked": True}, "unlock": {"locked": False}, "os-stop": {"status": "SHUTOFF"},
+                            "os-start": {"status": "ACTIVE"}}
+
+
+class Killed(BaseException):
+    pass
+
+
+class CloudModel:
+    def __init__(self) -> None:
+        self.objects: dict[str, dict[str, Json]] = {}
+        self.members: set[str] = set()
+        self.requests: list[tuple[str, str, str, Any]] = []
+        # From this request on nothing arrives, as after kill -9.
+        self.dies_at = float("inf")
+        self.add("roles", {"name": "member"})
+        self.add("domains", {"id": "default", "name": "Default"})
+
+    def of(self, kind: str) -> dict[str, Json]:
+        return self.objects.setdefault(kind, {})
+
+    def add(self, kind: str, fields: Json) -> Json:
+        made: Json = copy.deepcopy({"id": str(uuid.uuid4()), **DEFAULTS.get(kind, {}), **fields})
+        self.of(kind)[made["name" if kind == "os-keypairs" else "id"]] = made
+        return made
+
+    def step(self, method: str, service: str, path: str, body: Any = None) -> None:
+        if len(self.requests) >= self.dies_at:
+            raise Killed
+        self.requests.append((method, service, path, body))
+
+    def call(self, project: str | None, method: str, service: str, path: str, body: Any = None) -> Any:
+        if method != "GET":
+            self.step(method, service, path, body)
+        if project and project not in self.members:
+            raise Refused("no role in the project", 401)
+        kind, *rest = path.split("?")[0][1:].split("/")
+        if "roles" in rest:
+            return (self.members.add if method == "PUT" else self.members.discard)(rest[0])
+        if kind in ("types", "os-quota-sets"):
+            return {"volume_types": []}
+        if rest in ([], ["detail"]):
+            return self.list(kind, path) if method == "GET" else self.create(kind, project, body)
+        if rest[0] not in self.of(kind):
+            raise Refused("not found", 404)
+        return copy.deepcopy(self.change(kind, self.of(kind)[rest[0]], method, rest, body))
+
+    def list(self, kind: str, path: str) -> Json:
+        wanted = {name: value for name, value in parse_qsl(path.partition("?")[2]) if name in FILTERS}
+        found = [each for each in self.of(kind).values() if wanted.items() <= each.items()]
+        return {kind.replace("-", "_"): copy.deepcopy(found)}
+
+    def create(self, kind: str, project: str | None, body: Json) -> Json:
+        [(key, fields)] = [("", body)] if kind == "images" else body.items()
+        if kind == "ports" and any(each["network_id"] == fields["network_id"] and each["fixed_ips"] == fields.get(
+                "fixed_ips") for each in self.of("ports").values()):
+            raise Refused("the address is taken", 409)
+        boot = [each["boot_index"] for each in fields.get("block_device_mapping_v2", [])]
+        if boot and boot.count(0) != 1:
+            raise Refused("the boot sequence is not valid", 400)
+        made = self.add(kind, {**fields, "project_id": project, "user_id": ME})
+        if kind == "subnets":
+            self.of("networks")[made["network_id"]]["subnets"].append(made["id"])
+        return copy.deepcopy({key: made} if key else made)
+
+    def change(self, kind: str, found: Json, method: str, rest: Any, body: Any) -> Any:
+        if rest[1:] == ["action"]:
+            [(action, fields)] = body.items()
+            found.update(fields if action == "os-reset_status" else ACTIONS.get(action, {}))
+            return {"output": "Debian GNU/Linux 13\r\n\r\nweb login: "}
+        if rest[1:] == ["file"]:
+            found["status"] = "active"
+        elif method == "DELETE" and rest[1:]:
+            del found["metadata"][rest[2]]
+        elif method == "DELETE":
+            del self.of(kind)[rest[0]]
+        elif method == "PUT":
+            found.update(*body.values())
+        return found if kind == "images" else {kind[:-1]: found}

@@ -1,0 +1,170 @@
+"""Incremental backups, on a Ceph of one OSD."""
+import random
+import time
+import uuid
+from pathlib import Path
+
+from bench import MIB, ROOT, Bench, digest, figure, listens, scribble, start, stop, succeeds
+from catalog import new_id
+from ceph import PREFIX, Ceph, clone_of
+from settings import Json, run, until
+
+CONF = f"""[global]
+fsid = {uuid.uuid4()}
+mon_host = v2:127.0.0.1:3300
+public_addr = 127.0.0.1
+osd_pool_default_size = 1
+mon_data_avail_crit = 0
+mon_data = {ROOT}/mon
+osd_data = {ROOT}/osd
+run_dir = {ROOT}
+log_to_file = false
+bluestore_block_size = {4 << 30}
+osd_mclock_skip_benchmark = true
+"""
+
+
+def rbd(*words: str) -> str:
+    return run("rbd", *words)
+
+
+class CephTest(Bench):
+    host = {"ceph": ["--id=nova", f"--keyring={ROOT}/nova.keyring"], "disk_pools": ["vms"], "volume_pool": "volumes",
+            "ceph_uri": f":id=nova:keyring={ROOT}/nova.keyring"}
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        super().setUpClass()
+        Path("/etc/ceph/ceph.conf").write_text(CONF)
+        keys = "/etc/ceph/ceph.client.admin.keyring"
+        run("ceph-authtool", "--create-keyring", keys, "--gen-key", "-n", "mon.", "--cap", "mon", "allow *")
+        run("ceph-authtool", keys, "--gen-key", "-n", "client.admin", "--cap", "mon", "allow *", "--cap", "osd",
+            "allow *")
+        run("ceph-mon", "--mkfs", "-i", "a", "--keyring", keys)
+        cls.addClassCleanup(stop, start("ceph-mon", "-f", "-i", "a", ready=lambda: listens(3300)))
+        osd = str(uuid.uuid4())
+        run("ceph", "osd", "new", osd)
+        (ROOT / "osd").mkdir()
+        run("ceph", "auth", "get-or-create", "osd.0", "mon", "profile osd", "osd", "allow *", "-o",
+            f"{ROOT}/osd/keyring")
+        run("ceph-osd", "-i", "0", "--mkfs", "--osd-uuid", osd)
+        daemon = start("ceph-osd", "-f", "-i", "0", ready=lambda: "1 up" in run("ceph", "osd", "stat"))
+        cls.addClassCleanup(stop, daemon)
+        for pool in ("vms", "volumes", "images"):
+            run("ceph", "osd", "pool", "create", pool, "4")
+            rbd("pool", "init", pool)
+        # As model/ceph.ts grants it.
+        run("ceph", "auth", "get-or-create", "client.nova", "mon", "profile rbd", "osd",
+            "profile rbd pool=vms, profile rbd pool=volumes, profile rbd pool=images", "-o", f"{ROOT}/nova.keyring")
+        rbd("create", "--size=64M", "images/base")
+        scribble("rbd:images/base", "raw", 0, 48 * MIB)
+        rbd("snap", "create", "images/base@snap")
+        rbd("snap", "protect", "images/base@snap")
+
+    def volume(self, cloned: bool = False, mib: int = 64) -> tuple[Json, str]:
+        volume = self.api.volume("rbd")
+        image = f"volumes/volume-{volume['id']}"
+        rbd(*(["clone", "images/base@snap"] if cloned else ["create", f"--size={mib}M"]), image)
+        return volume, image
+
+    def snapshots(self, image: str) -> list[str]:
+        return [each["name"] for each in Ceph(self.settings.host).read("snap", "ls", "--all", image)]
+
+    def change(self, image: str, chance: random.Random) -> None:
+        """Writes, and trims whole objects, their ends and their middles."""
+        for _ in range(3):
+            start = chance.randrange(14) * 4 * MIB
+            offset, size = chance.choice([(0, 4 * MIB), (0, 8 * MIB), (MIB, 3 * MIB), (MIB, MIB), (0, 65536)])
+            run("qemu-io", "-d", "unmap", "-f", "raw", "-c", f"discard {start + offset} {size}", f"rbd:{image}")
+        scribble(f"rbd:{image}", "raw", chance.randrange(100_000) * 512, chance.randrange(1, 9000) * 512)
+
+    def test_cloned_grown_trimmed_reverted_and_flattened(self) -> None:
+        volume, image = self.volume(cloned=True)
+        chance = random.Random(57)
+        own = f"{image}@snapshot-own"
+        steps: list[list[str]] = [[], ["snap", "create", own], ["snap", "rollback", own],
+                                  ["resize", "--size=128M", image], ["flatten", image], []]
+        for step in steps:
+            self.change(image, chance)
+            if step:
+                rbd(*step)
+            if "resize" in step:
+                scribble(f"rbd:{image}", "raw", 120 * MIB, MIB)
+            self.assertEqual(self.back_up(keep={"last": 1}), [])
+            [manifest] = self.manifests(volume["id"])
+            with self.subTest(after=step):
+                self.assert_same(f"rbd:{image}", "raw", manifest["disks"][0])
+        layers = manifest["disks"][0]["layers"]
+        figure(f"the chain has {len(layers)} layers")
+        self.assertEqual(self.snapshots(image), ["snapshot-own", PREFIX + layers[-1]])
+        target, copy = self.volume(mib=128)
+        self.fill(manifest["disks"][0], target)
+        self.assertEqual(*(digest("rbd", "export", "--no-progress", each, "-") for each in (copy, image)))
+
+    def test_chains_end_and_expire_whole(self) -> None:
+        volume, image = self.volume()
+        lengths = []
+        for number in range(9):
+            scribble(f"rbd:{image}", "raw", number * MIB, 4096)
+            self.assertEqual(self.back_up(keep={"last": 2}), [])
+            lengths.append(len(self.catalog().layers))
+        self.assertEqual(lengths, [1, 2, 3, 4, 5, 6, 7, 8, 2])
+        self.assert_same(f"rbd:{image}", "raw", self.manifests(volume["id"])[-1]["disks"][0])
+
+    def test_size_and_speed(self) -> None:
+        volume, image = self.volume(mib=200)
+        scribble(f"rbd:{image}", "raw", 0, 200 * MIB)
+        self.back_up(projects=[])
+        repository = self.catalog().repository
+        ceph, began = Ceph(self.settings.host), time.monotonic()
+        repository.restic("backup", "--stdin-from-command", "--", *ceph.export(image, None))
+        plain = time.monotonic() - began
+        scribble(f"rbd:{image}", "raw", 0, 200 * MIB)
+        self.back_up()
+        [backup] = [each for each in self.catalog().backups if each.tag("kind") == "volume"]
+        ours = backup.time - self.records.get(f"subject/{volume['id']}")["backedUp"]
+        writes = [f"-cwrite -s {ROOT}/noise {number * 400 * 1024} 4096" for number in range(512)]
+        run("qemu-io", "-f", "raw", *writes, f"rbd:{image}")
+        self.back_up()
+        read = self.catalog().layers[self.manifests(volume["id"])[1]["disks"][0]["layers"][1]].snapshot["summary"]
+        share = read["total_bytes_processed"] / (200 * MIB)
+        figure(f"200 MiB: {ours:.1f} s, rbd into restic {plain:.1f} s; 1 % changed in 4 KiB blocks reads {share:.2%}")
+        self.assertLess(share, 0.03)
+
+    def test_a_killed_run_leaves_nothing_after_the_next(self) -> None:
+        volume, image = self.volume(mib=150)
+        self.back_up()
+        scribble(f"rbd:{image}", "raw", 0, 150 * MIB)
+        killed = self.in_background(self.back_up)
+        until("there is no second snapshot", 60, lambda: len(self.snapshots(image)) == 2)
+        self.kill(killed)
+        # Without a repository, too.
+        self.assertTrue(self.back_up(repository="/var/not-mounted"))
+        self.assertEqual(len(self.snapshots(image)), 1)
+        self.assertEqual(self.back_up(), [])
+        disk = self.manifests(volume["id"])[-1]["disks"][0]
+        self.assertEqual((len(disk["layers"]), len(self.snapshots(image))), (2, 1))
+        self.assert_same(f"rbd:{image}", "raw", disk)
+
+    def test_owners_can_delete_and_rebuild(self) -> None:
+        ceph, layer = Ceph(self.settings.host), f"{new_id()}.0"
+        volume, image = self.volume(cloned=True)
+        self.back_up()
+        rbd("clone", "images/base@snap", "vms/a_disk")
+        scribble("rbd:vms/a_disk", "raw", MIB, MIB)
+        before = digest("rbd", "export", "--no-progress", "vms/a_disk", "-")
+        ceph.snapshot({"vms/a_disk": layer})
+        ceph.detach("vms/a_disk", layer)
+        # Nova's rebuild, in the middle of a backup.
+        run(*ceph.command, "rm", "vms/a_disk")
+        rbd("create", "--size=64M", "vms/a_disk")
+        self.assertEqual(digest(*ceph.export(clone_of("vms/a_disk", layer), None)), before)
+        # What Cinder does with a volume that it cannot remove, and something that is not ours.
+        self.assertFalse(succeeds("rbd", "rm", image))
+        rbd("trash", "mv", image)
+        del self.api.objects["volumes"][volume["id"]]
+        rbd("create", "--size=1M", "volumes/theirs")
+        rbd("trash", "mv", "volumes/theirs")
+        self.assertEqual(self.back_up(), [])
+        self.assertEqual((rbd("ls", "vms"), rbd("trash", "ls", "--all", "vms")), ("a_disk\n", ""))
+        self.assertEqual(rbd("trash", "ls", "--all", "volumes").split()[1::2], ["theirs"])

@@ -1,0 +1,91 @@
+// `backups` of a spec, and what the hosts answer about them (components/backups/programs/report.py).
+
+/** The keys of `backups` that name a file. Each becomes the secret `backups/KEY`. */
+export const BACKUP_FILES = ['key', 'credentials', 'ca', 'identity', 'knownHosts'] as const;
+export type BackupFile = (typeof BACKUP_FILES)[number];
+
+export interface ScheduledBackups {
+  /** As restic writes it. */
+  readonly repository: string;
+  readonly files: Readonly<Partial<Record<BackupFile, string>>>;
+  /** `02:00`, in UTC. */
+  readonly times: readonly string[];
+  /** restic's `--keep-PERIOD`. */
+  readonly keep: Readonly<Record<string, number>>;
+  /** Names, ids or patterns. */
+  readonly projects: readonly string[];
+  /** Instances that are restored and booted after each run. */
+  readonly proofs: number;
+}
+
+export function backupSecret(file: BackupFile): string {
+  return `backups/${file}`;
+}
+
+export type BackupKind = 'control-plane' | 'instance' | 'volume';
+export type Consistency = 'frozen' | 'crash' | 'stopped';
+
+export interface BackupSubject {
+  readonly kind: BackupKind;
+  readonly id: string;
+  readonly name: string;
+  readonly project: string | null;
+  /** The id of its newest backup. */
+  readonly backup: string | null;
+  readonly backedUp: string | null;
+  readonly consistency: Consistency | null;
+  /** Why it was not frozen, although it has a guest agent. */
+  readonly note: string | null;
+  /** Of the last attempt. */
+  readonly error: string | null;
+  readonly proven: string | null;
+  readonly proofError: string | null;
+  readonly notCovered: string | null;
+  readonly backupIsOld: boolean;
+  readonly proofIsOld: boolean;
+}
+
+export interface BackupStatus {
+  readonly repository: string;
+  readonly running: boolean;
+  readonly lastRun: string | null;
+  /** Of the last run as a whole. */
+  readonly errors: readonly string[];
+  readonly subjects: readonly BackupSubject[];
+}
+
+export interface ListedBackup extends Pick<BackupSubject, 'kind' | 'id' | 'name' | 'project' | 'consistency'> {
+  readonly backup: string;
+  readonly takenAt: string;
+  /** The deployment that took it. */
+  readonly cloud: string;
+  readonly volumes: readonly { readonly id: string; readonly name: string }[];
+}
+
+export interface RestoreRequest {
+  readonly kind: 'instance' | 'volume' | 'project';
+  readonly wanted: string;
+  /** Seconds since the epoch. */
+  readonly before?: number | undefined;
+  readonly into?: string | undefined;
+  readonly name?: string | undefined;
+}
+
+export interface Restored {
+  readonly kind: 'instance' | 'volume';
+  readonly id: string;
+  readonly name: string;
+  /** Its id. */
+  readonly project: string;
+  readonly backup: string;
+  readonly started: boolean;
+}
+
+export interface JobResult {
+  readonly errors: readonly string[];
+  readonly restored?: readonly Restored[];
+}
+
+export function needsAttention({ error, proofError, backupIsOld, proofIsOld }: BackupSubject): boolean {
+  return error !== null || proofError !== null || backupIsOld || proofIsOld;
+}

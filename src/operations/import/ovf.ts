@@ -1,0 +1,163 @@
+// Reads the OVF descriptor of one virtual machine, as vSphere, ovftool and VirtualBox write it.
+// Namespace prefixes are ignored. Standard: DMTF DSP0243; resource types are those of CIM_ResourceAllocationSettingData.
+import { parse } from 'node:path';
+import { parseXml } from '../../formats/xml-read.ts';
+import type { XmlElement } from '../../formats/xml-read.ts';
+import type { Position } from '../../model/error.ts';
+import { badSource, macAddress, positiveInteger } from '../../model/source-vm.ts';
+import type { DiskBus, SourceDisk, SourceNic, SourceVm } from '../../model/source-vm.ts';
+
+const TYPES = { cpu: ['3'], memory: ['4'], nic: ['10'], cdrom: ['15', '16'], disk: ['17', '31'] } as const;
+/** Controllers in the order of their disks. Type 20 is SATA or NVMe. */
+const CONTROLLERS: readonly (readonly [string, DiskBus])[] = [
+  ['6', 'scsi'],
+  ['20', 'sata'],
+  ['5', 'ide'],
+];
+const EXPORT_AGAIN = 'export the VM again, by itself and without compression';
+
+interface Envelope {
+  readonly file: string;
+  readonly elements: readonly XmlElement[];
+  /** The devices of the VM. */
+  readonly items: readonly XmlElement[];
+}
+
+export function readOvf(text: string, file: string): SourceVm {
+  const { document, problems } = parseXml(text, file);
+  const [problem] = problems;
+  if (problem) throw badSource({ file, line: problem.line, column: problem.column }, problem.message, EXPORT_AGAIN);
+  const { elements } = document;
+  const [system, ...others] = all(elements, 'VirtualSystem');
+  if (system === undefined || others.length > 0)
+    throw badSource({ file }, `it describes ${system ? others.length + 1 : 'no'} virtual machines`, EXPORT_AGAIN);
+  const envelope = { file, elements, items: itemsOf(elements, system) };
+  const drives = drivesOf(envelope);
+  const efi =
+    all([system], 'Config').some(
+      (each) => attribute(each, 'key') === 'firmware' && attribute(each, 'value') === 'efi',
+    ) || all([system], 'Firmware').some((each) => attribute(each, 'type')?.startsWith('EFI'));
+  const windows = all([system], 'OperatingSystemSection').some((each) => /^win/i.test(attribute(each, 'osType') ?? ''));
+  return {
+    kind: 'ovf',
+    name: field(system, 'Name') ?? attribute(system, 'id') ?? parse(file).name,
+    size: { vcpus: quantity(envelope, 'cpu'), memoryMiB: Math.ceil(quantity(envelope, 'memory') / 2 ** 20) },
+    firmware: efi ? 'uefi' : 'bios',
+    disks: drives.filter(({ files }) => files.length > 0),
+    nics: nicsOf(envelope),
+    properties: windows ? { os_type: 'windows' } : {},
+    omitted: [
+      ...drives.filter(({ files }) => files.length === 0).map(({ key }) => `${key}: a blank disk; attach a new volume`),
+      ...ofType(envelope, 'cdrom').map(() => 'a CD-ROM drive'),
+      ...(all([system], 'Property').length > 0
+        ? ['OVF properties, which an appliance may need at its first boot']
+        : []),
+      ...(envelope.items.some((item) => field(item, 'ResourceSubType') === 'vmware.vtpm') ? ['the TPM'] : []),
+    ],
+  };
+}
+
+/** An appliance may come in several sizes: the default one is taken. */
+function itemsOf(elements: readonly XmlElement[], system: XmlElement): readonly XmlElement[] {
+  const sizes = all(all(elements, 'DeploymentOptionSection'), 'Configuration');
+  const chosen = sizes.find((each) => attribute(each, 'default') === 'true') ?? sizes[0];
+  const items = (all([system], 'VirtualHardwareSection')[0]?.children ?? []).filter(
+    (item) =>
+      /^(Storage|EthernetPort)?Item$/.test(local(item.name)) &&
+      !['min', 'max'].includes(attribute(item, 'bound') ?? '') &&
+      (attribute(item, 'configuration')
+        ?.split(' ')
+        .includes(attribute(chosen, 'id') ?? '') ??
+        true),
+  );
+  // A later item of the same instance replaces the earlier one.
+  return [...new Map(items.map((item) => [field(item, 'InstanceID') ?? item, item])).values()];
+}
+
+/** A count of CPUs, or bytes of memory. */
+function quantity(envelope: Envelope, type: 'cpu' | 'memory'): number {
+  const item = ofType(envelope, type).at(-1);
+  if (item === undefined) throw badSource({ file: envelope.file }, `the VM has no ${type} item`, EXPORT_AGAIN);
+  const at = positionOf(envelope, item);
+  const count = positiveInteger(field(item, 'VirtualQuantity') ?? '', 'VirtualQuantity', at);
+  if (type === 'cpu') return count;
+  const units = field(item, 'AllocationUnits') ?? 'MegaBytes';
+  const named: Readonly<Record<string, string>> = { byte: '0', kilobytes: '10', megabytes: '20', gigabytes: '30' };
+  const power = /^byte *\* *2 *\^ *(\d\d?)$/i.exec(units)?.[1] ?? named[units.toLowerCase()];
+  if (power === undefined) throw badSource(at, `unknown unit "${units}"`, 'write byte * 2^20 for MiB');
+  return count * 2 ** Number(power);
+}
+
+function drivesOf(envelope: Envelope): readonly SourceDisk[] {
+  return ofType(envelope, 'disk')
+    .map((item) => {
+      const controller = envelope.items.find((each) => field(each, 'InstanceID') === field(item, 'Parent'));
+      const rank = CONTROLLERS.findIndex(([type]) => type === field(controller, 'ResourceType'));
+      const address = Number(field(controller, 'Address')) || 0;
+      return { item, rank, address, unit: Number(field(item, 'AddressOnParent')) || 0 };
+    })
+    .toSorted((a, b) => a.rank - b.rank || a.address - b.address || a.unit - b.unit)
+    .map(({ item, rank }, index) => ({
+      key: `disk${index}`,
+      bus: CONTROLLERS[rank]?.[1] ?? 'sata',
+      ...fileOf(envelope, item),
+    }));
+}
+
+function fileOf(envelope: Envelope, item: XmlElement): Pick<SourceDisk, 'reference' | 'files' | 'at'> {
+  const { elements } = envelope;
+  const id = field(item, 'HostResource')?.replace(/^(ovf:)?\/disk\//, '');
+  const disk = all(elements, 'Disk').find((each) => attribute(each, 'diskId') === id);
+  if (disk === undefined) throw badSource(positionOf(envelope, item), `there is no Disk "${id ?? ''}"`, EXPORT_AGAIN);
+  const diskAt = positionOf(envelope, disk);
+  if (attribute(disk, 'parentRef') !== undefined)
+    throw badSource(diskAt, `disk ${id} holds only the changes to another disk`, EXPORT_AGAIN);
+  const fileRef = attribute(disk, 'fileRef');
+  if (fileRef === undefined) return { reference: '', files: [], at: diskAt };
+  const file = all(elements, 'File').find((each) => attribute(each, 'id') === fileRef);
+  const href = attribute(file, 'href');
+  if (file === undefined || href === undefined) throw badSource(diskAt, `there is no File "${fileRef}"`, EXPORT_AGAIN);
+  const at = positionOf(envelope, file);
+  if ((attribute(file, 'compression') ?? 'identity') !== 'identity' || attribute(file, 'chunkSize') !== undefined)
+    throw badSource(at, `${href} is compressed or split into chunks`, EXPORT_AGAIN);
+  // An href is a URI, but not every exporter encodes it.
+  return { reference: href, files: [...new Set([href, href.replaceAll('%20', ' ')])], at };
+}
+
+function nicsOf(envelope: Envelope): readonly SourceNic[] {
+  // VirtualBox has the MAC addresses in a section of its own.
+  const adapters = all(envelope.elements, 'Adapter').filter((each) => attribute(each, 'enabled') === 'true');
+  return ofType(envelope, 'nic').map((item, index) => {
+    const mac = field(item, 'Address') ?? attribute(adapters[index], 'MACAddress');
+    return {
+      key: `net${index}`,
+      network: field(item, 'Connection'),
+      mac: mac === undefined ? undefined : macAddress(mac, positionOf(envelope, item)),
+      connected: field(item, 'AutomaticAllocation') !== 'false',
+    };
+  });
+}
+
+function ofType({ items }: Envelope, type: keyof typeof TYPES): readonly XmlElement[] {
+  return items.filter((item) => TYPES[type].some((each) => each === field(item, 'ResourceType')));
+}
+
+function all(elements: readonly XmlElement[], name: string): readonly XmlElement[] {
+  return elements.flatMap((each) => [...(local(each.name) === name ? [each] : []), ...all(each.children, name)]);
+}
+
+function field(element: XmlElement | undefined, name: string): string | undefined {
+  return element?.children.find((child) => local(child.name) === name)?.text;
+}
+
+function attribute(element: XmlElement | undefined, name: string): string | undefined {
+  return element?.attributes.find(({ key }) => local(key) === name)?.value;
+}
+
+function local(name: string): string {
+  return name.slice(name.indexOf(':') + 1);
+}
+
+function positionOf({ file }: Envelope, { line, column }: XmlElement): Position {
+  return { file, line, column };
+}

@@ -1,0 +1,84 @@
+// Reads the .vmx file of a VMware virtual machine. Keys are not case-sensitive, and `|22` in a value is a byte in hex.
+// VMware publishes no reference; libvirt's driver documents the keys: https://libvirt.org/drvesx.html
+import { parse } from 'node:path';
+import { badSource, macAddress } from '../../model/source-vm.ts';
+import type { DiskBus, SourceDisk, SourceNic, SourceVm } from '../../model/source-vm.ts';
+import { choiceIn, countIn, matching, readSettings } from './settings.ts';
+import type { Settings } from './settings.ts';
+
+const SYNTAX = { line: /^([^\s=]+)\s*=\s*(.*)$/, example: 'memSize = "2048"' };
+/** In the order of the disks. Nova has no NVMe. */
+const BUSES: Readonly<Record<string, DiskBus>> = { scsi: 'scsi', nvme: 'sata', sata: 'sata', ide: 'ide' };
+
+export function readVmx(text: string, file: string): SourceVm {
+  const settings = unquoted(readSettings(text, file, SYNTAX));
+  refuseUnsupported(settings);
+  const drives = Object.entries(BUSES).flatMap(([controller, bus]) =>
+    present(settings, `${controller}\\d+:\\d+`).map((key) => ({ key, bus })),
+  );
+  const cdroms = drives.filter(({ key }) => /cdrom|atapi/i.test(settings.get(`${key}.devicetype`)?.value ?? ''));
+  const disks = drives.filter((drive) => !cdroms.includes(drive)).map((drive) => diskOf(settings, drive, file));
+  const boot = settings.get('bios.hddorder')?.value.split(',')[0]?.trim().toLowerCase();
+  const memoryMiB = countIn(settings, 'memsize');
+  if (memoryMiB === undefined) throw badSource({ file }, 'memSize is not set', 'copy the complete .vmx file');
+  return {
+    kind: 'vmx',
+    name: settings.get('displayname')?.value || parse(file).name,
+    size: { vcpus: countIn(settings, 'numvcpus') ?? 1, memoryMiB },
+    firmware: choiceIn(settings, 'firmware', ['bios', 'efi']) === 'efi' ? 'uefi' : 'bios',
+    disks: disks.toSorted((a, b) => Number(b.key === boot) - Number(a.key === boot)),
+    nics: present(settings, String.raw`ethernet\d+`).map((key) => nicOf(settings, key)),
+    properties: /^win/i.test(settings.get('guestos')?.value ?? '') ? { os_type: 'windows' } : {},
+    omitted: [
+      ...cdroms.map(({ key }) => `${key}: a CD-ROM drive`),
+      ...present(settings, String.raw`pcipassthru\d+`).map((key) => `${key}: a device of the host`),
+      ...present(settings, 'vtpm').map(() => 'the TPM; have the recovery key of encrypted disks at hand'),
+    ],
+  };
+}
+
+function unquoted(settings: Settings): Settings {
+  return new Map(
+    [...settings].map(([key, { value, at }]) => {
+      const [, quoted, bare] = /^(?:"([^"]*)"|([^\s"#]*))\s*(?:#.*)?$/.exec(value) ?? [];
+      const text = quoted ?? bare;
+      if (text === undefined) throw badSource(at, `cannot read the value of ${key}`, 'put it in double quotes');
+      const bytes = (run: string): string => Buffer.from(run.replaceAll('|', ''), 'hex').toString();
+      return [key, { value: text.replaceAll(/(?:\|[\da-f]{2})+/gi, bytes), at }];
+    }),
+  );
+}
+
+function refuseUnsupported(settings: Settings): void {
+  const [suspended, system] = [settings.get('checkpoint.vmstate'), settings.get('guestos')];
+  if (suspended !== undefined && suspended.value !== '')
+    throw badSource(suspended.at, 'the VM is suspended', 'resume it and shut it down, then copy its files');
+  if (system?.value.startsWith('arm-') === true)
+    throw badSource(system.at, 'this is an Arm guest', 'only x86 guests can be imported');
+}
+
+/** The devices whose `present` is true. */
+function present(settings: Settings, device: string): readonly string[] {
+  return matching(settings, new RegExp(`^${device}\\.present$`))
+    .filter(([key]) => choiceIn(settings, key, ['true', 'false']) === 'true')
+    .map(([key]) => key.slice(0, -'.present'.length));
+}
+
+function diskOf(settings: Settings, drive: Pick<SourceDisk, 'key' | 'bus'>, file: string): SourceDisk {
+  const name = settings.get(`${drive.key}.filename`);
+  if (name !== undefined) return { ...drive, reference: name.value, files: [name.value], at: name.at };
+  const at = settings.get(`${drive.key}.present`)?.at ?? { file };
+  throw badSource(at, `${drive.key} has no fileName`, 'copy the complete .vmx file');
+}
+
+function nicOf(settings: Settings, key: string): SourceNic {
+  const get = (name: string) => settings.get(`${key}.${name}`);
+  const [fixed, generated] = [get('address'), get('generatedaddress')];
+  const mac = get('addresstype')?.value.toLowerCase() === 'static' ? fixed : (generated ?? fixed);
+  return {
+    key,
+    network: (get('networkname') ?? get('dvs.portgroupid') ?? get('connectiontype'))?.value,
+    mac: mac && macAddress(mac.value, mac.at),
+    connected: choiceIn(settings, `${key}.startconnected`, ['true', 'false']) === 'true',
+  };
+}

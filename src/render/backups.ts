@@ -1,0 +1,65 @@
+// Scheduled backups as text. Names come from tenants, so everything is made printable.
+import { formatDuration, table } from '../lib/text.ts';
+import type { BackupStatus, BackupSubject, JobResult, ListedBackup } from '../model/scheduled-backups.ts';
+import { printable } from './style.ts';
+
+export function backupStatusText({ repository, running, errors, subjects }: BackupStatus, now: number): string {
+  const age = (time: string | null, isOld: boolean): string =>
+    `${time === null ? 'never' : `${formatDuration(Math.max(0, (now - Date.parse(time)) / 1000))} ago`}${isOld ? ' (old)' : ''}`;
+  const rows = subjects.map((each) => [
+    each.project ?? '-',
+    each.name || each.id,
+    each.kind,
+    age(each.backedUp, each.backupIsOld),
+    each.consistency ?? '-',
+    each.kind === 'instance' ? age(each.proven, each.proofIsOld) : '-',
+    remarksOf(each),
+  ]);
+  const head = ['PROJECT', 'NAME', 'KIND', 'BACKUP', 'CONSISTENCY', 'PROOF', ''];
+  return lines([
+    `${repository}${running ? ', a run is under way' : ''}`,
+    printableTable([head, ...rows]),
+    ...errors.map((error) => printable(`FAILED ${error}`)),
+  ]);
+}
+
+function remarksOf({ error, proofError, notCovered, note }: BackupSubject): string {
+  return [
+    error && `FAILED: ${error}`,
+    proofError && `proof FAILED: ${proofError}`,
+    notCovered && `not covered: ${notCovered}`,
+    note,
+  ]
+    .filter(Boolean)
+    .join('; ');
+}
+
+export function backupListText(backups: readonly ListedBackup[]): string {
+  if (backups.length === 0) return 'No backups were found.\n';
+  const rows = backups.map(({ backup, project, name, id, kind, consistency, cloud, volumes }) => [
+    backup,
+    project ?? '-',
+    name || id,
+    kind,
+    consistency ?? '-',
+    cloud,
+    kind === 'instance' ? volumes.map((volume) => volume.name || volume.id).join(', ') : '',
+  ]);
+  return lines([printableTable([['BACKUP', 'PROJECT', 'NAME', 'KIND', 'CONSISTENCY', 'CLOUD', 'VOLUMES'], ...rows])]);
+}
+
+export function jobText({ errors, restored = [] }: JobResult): string {
+  const made = restored.map(({ kind, name, id, started }) => {
+    const next = kind === 'instance' && !started ? `; start it with: hastack openstack -- server start ${id}` : '';
+    return `restored the ${kind} ${name} (${id})${next}`;
+  });
+  return lines([...made, ...errors.map((error) => `FAILED ${error}`)].map(printable));
+}
+
+function printableTable(rows: readonly (readonly string[])[]): string {
+  return table(rows.map((row) => row.map(printable))).trimEnd();
+}
+
+function lines(texts: readonly string[]): string {
+  return texts.map((text) => `${text}\n`).join('');
+}
