@@ -1,6 +1,7 @@
 // What `hastack init` prints after it has written a spec: the next steps, and what is still off.
 import { indent, table } from '../lib/text.ts';
 import { isThere } from '../spec/wizard/addresses.ts';
+import { backupFiles } from '../spec/wizard/backup-text.ts';
 import { MAIL_PASSWORD_FILE, hasBmcs } from '../spec/wizard/protection-questions.ts';
 import type { Given } from '../spec/wizard/question.ts';
 import type { Gap } from '../spec/wizard/still-off.ts';
@@ -11,6 +12,7 @@ export function nextText(given: Given, file: string): string {
     ...(isThere(given.mailUser)
       ? [[`create ${MAIL_PASSWORD_FILE}`, 'beside the spec, with the SMTP password and mode 600']]
       : []),
+    ...backupFiles(given).map(({ name, holds }) => [`create ${name}`, `beside the spec, mode 600: ${holds}`]),
     [`hastack check ${file}`, 'looks for mistakes in it'],
     [`hastack rehearse ${file}`, 'tries it on this machine, on twins of the servers'],
     ...(hasBmcs(given) ? [[`hastack state bmc ${file}`, 'asks for the BMC password']] : []),

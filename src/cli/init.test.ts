@@ -79,15 +79,19 @@ describe('init', () => {
     expect((await hastack('init', '-o', '-')).err).toMatch(list);
   });
 
-  it('ends the spec with the crontab entries for the backup directory, and still lists backups as off', async () => {
-    const { out, disk } = await hastack('init', '--backups', '/mnt/my nas/100%', '-o', 'site.yaml');
-    const text = disk.get('site.yaml') ?? '';
-    expect(text.trimEnd().split('\n').slice(-2)).toEqual([
-      String.raw`# 17 2 * * * node main.js backup --to '/mnt/my nas/100\%' /somewhere/site.yaml`,
-      String.raw`# 17 4 * * 0 node main.js backup --verify --from '/mnt/my nas/100\%' /somewhere/site.yaml`,
-    ]);
-    expect(checkSpec(text, 'site.yaml').cluster).toBeDefined();
-    expect(out).toMatch(/Backups are off[^]*to your crontab/);
+  it.each([
+    ['/mnt/my nas/#1', ['key']],
+    ['rest:https://vault.example.org/a', ['key', 'credentials']],
+    ['s3:https://s3.example.org/a', ['key', 'credentials']],
+    ['sftp:u@vault.example.org:/a', ['key', 'identity', 'knownHosts']],
+  ])('turns on backups to %s, and names the files that they need', async (repository, keys) => {
+    const { out, disk } = await hastack('init', '--backups', repository, '-o', 'site.yaml');
+    const { cluster, findings } = checkSpec(disk.get('site.yaml') ?? '', 'site.yaml');
+    expect(findings.filter(({ rule }) => rule === 'spec.backups')).toEqual([]);
+    expect(cluster?.backups?.repository).toBe(repository);
+    expect(Object.keys(cluster?.backups?.files ?? {})).toEqual(keys);
+    expect(out.match(/create backups/g)).toHaveLength(keys.length);
+    expect(out).not.toContain('Backups are off');
   });
 
   it('leaves the data to a Ceph that is there, and check says which files it needs', async () => {
@@ -126,7 +130,8 @@ describe('init', () => {
     ['--mail ops@example.org', '--mail-server is missing'],
     ['--mail ops@example.org --mail-server mail:70000', 'is not a server with its port'],
     ['--mail-server mail:25', 'it needs --mail'],
-    ['--backups nas:/backups', 'has to be mounted on this machine'],
+    ['--backups nas:/backups', 'is not a restic repository'],
+    ['--backups rest:https://u:pw@vault.example.org/a', '--backups: the address holds a login'],
     ['--project nova', 'nova is reserved'],
     ['--project service', 'service is reserved'],
     ['--preset ceph --servers 3', '--servers has no effect with --preset'],

@@ -1,9 +1,8 @@
 // hastack init: writes a commented spec of a cloud. Asks when a person sits at the terminal; flags answer as well, and
 // what nobody answered is an example. Never overwrites a file: exit 1, and the file stays as it was.
-import { resolve } from 'node:path';
 import { HastackError } from '../model/error.ts';
 import { quote } from '../remote/shell.ts';
-import { FLAGS, KEYS, NONE } from '../spec/wizard/question.ts';
+import { FLAGS, KEYS } from '../spec/wizard/question.ts';
 import type { Key } from '../spec/wizard/question.ts';
 import { asTyped } from './as-typed.ts';
 import { command } from './command.ts';
@@ -31,7 +30,7 @@ export const initCommand = command<InitFlags>({
   description: [
     'Asks about servers, networks, BMCs, storage, alerts and backups, writes the spec of a cloud with flavors, a public network',
     'and a first project, and lists the protections that are still off. Flags answer beforehand; with --yes, --json or without',
-    'a terminal nothing is asked, addresses that are not given are examples to edit, and fencing and alerts need their flags.',
+    'a terminal nothing is asked, addresses that are not given are examples to edit, and fencing, alerts and backups need their flags.',
     'With --preset it writes another topology, to be completed by hand.',
     'With --from-hosts it discovers host names, networks, NICs and disks over SSH.',
     'With --from-packstack or --from-kolla it imports their configuration, and lists settings that are missing, have no',
@@ -104,10 +103,10 @@ async function writeSpec(call: Call<InitFlags>): Promise<void> {
   const taken = await takenOver(flags, world.cwd);
   if (taken !== undefined) return writeImported(call, file, taken);
   const asks = world.interactive && flags.yes !== true && flags.json !== true && file !== '-';
-  const { preset, text, says, hasCrontab } = await (flags.preset === undefined
+  const { preset, text, says } = await (flags.preset === undefined
     ? cloudSpec(call, asks)
     : presetSpec(flags.preset, call, asks));
-  const off = (await import('../spec/wizard/still-off.ts')).stillOff(text, file, hasCrontab);
+  const off = (await import('../spec/wizard/still-off.ts')).stillOff(text, file);
   const offText = asTyped((await import('./init-summary.ts')).offText(off), world.env);
   if (file === '-') {
     world.stdout.write(flags.json ? `${JSON.stringify({ preset, text, off })}\n` : text);
@@ -154,7 +153,6 @@ async function writeImported({ flags, world }: Call<InitFlags>, file: string, ta
 interface Written {
   readonly preset: string;
   readonly text: string;
-  readonly hasCrontab?: boolean;
   readonly says: { readonly what: string; readonly next: (file: string) => string };
 }
 
@@ -168,21 +166,11 @@ async function cloudSpec(call: Call<InitFlags>, asks: boolean): Promise<Written>
   const edit = asks ? '' : `${examples} that you did not give are examples: edit them\n`;
   const next = (file: string): string => `${edit}${nextText(given, file)}`;
   const notes = seen.notes.map((note) => `look at: ${note}\n`).join('');
-  const hasCrontab = given.backups !== NONE;
-  const text = `${withUser(cloudText(given), seen.user)}${hasCrontab ? await crontab(call, given.backups) : ''}`;
   return {
     preset: presetOf(given),
-    text,
-    hasCrontab,
+    text: withUser(cloudText(given), seen.user),
     says: { what: shapeOf(given), next: (file) => `${notes}${next(file)}` },
   };
-}
-
-async function crontab({ flags: { output = '-' }, world }: Call<InitFlags>, directory: string): Promise<string> {
-  const { backupText } = await import('../spec/wizard/backup-text.ts');
-  const program = world.program.map((each) => quote(each)).join(' ');
-  const spec = quote(resolve(world.cwd, output === '-' ? DEFAULT_SPEC : output));
-  return `\n${backupText({ program, spec, directory: quote(directory) })}`;
 }
 
 async function seenFrom(call: Call<InitFlags>) {

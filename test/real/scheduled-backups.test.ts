@@ -5,7 +5,7 @@
 // The end of a chain and guests' agents are tested without twins: scripts/backup-programs.sh.
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { CONFIG, NAME, PROGRAMS } from '../../src/components/backups/layout.ts';
 import type { Status } from '../../src/flows/status.ts';
 import type { Lab } from '../../src/lab/context.ts';
@@ -56,7 +56,6 @@ let tenant: StockClient;
 
 describe.skipIf(TWINS === undefined)('scheduled backups', { timeout: 25 * MINUTES }, () => {
   beforeEach(prepare, 25 * MINUTES);
-  afterEach(() => tenant.close());
 
   it('step 1: run by themselves, and prove a backup', async () => {
     await shown('plan', '--detailed-exitcode', '--lab');
@@ -259,6 +258,7 @@ async function prepare(): Promise<void> {
   await serveRepository();
   await moveIn(lab);
   tenant = tenantClient(lab);
+  onTestFinished(() => tenant.close());
   await removeExtras();
 }
 

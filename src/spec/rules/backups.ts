@@ -1,6 +1,7 @@
 // Settings of scheduled backups that match the schema and cannot work, or would not protect anything.
 import type { Cluster } from '../../model/cluster.ts';
 import type { BackupFile, ScheduledBackups } from '../../model/scheduled-backups.ts';
+import { holdsLogin } from '../schema/backups.ts';
 import type { Hit } from './rule.ts';
 import { specRule } from './rule.ts';
 
@@ -29,7 +30,7 @@ export default specRule({
 });
 
 function password({ repository }: ScheduledBackups): readonly Hit[] {
-  if (!/^(?:rest|s3):(?:https?:\/\/)?[^/]*@/.test(repository)) return [];
+  if (!holdsLogin(repository)) return [];
   return [
     {
       path: PATH,

@@ -14,16 +14,22 @@ const kept = (description: string, example: number) => number(example).optional(
 const file = (description: string, example: string) =>
   value.path.describe(description).meta({ title: 'a path, relative to this file', examples: [example] });
 
-export const backups = z
-  .strictObject({
-    repository: z
+export const repository = z
       .string()
       .regex(/^(?:\/|sftp:|s3:|rest:https?:\/\/)[^\0\n]+$/)
       .describe('A restic repository outside the cluster. A path must be mounted on every control host.')
       .meta({
         title: 'rest:https://HOST/NAME, s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH or an absolute path',
         examples: ['rest:https://backup.example.org:8000/campus'],
-      }),
+      });
+
+export function holdsLogin(address: string): boolean {
+  return /^(?:rest|s3):(?:https?:\/\/)?[^/]*@/.test(address);
+}
+
+export const backups = z
+  .strictObject({
+    repository,
     key: file("File with the repository's password. Nothing can be restored without it.", 'backups.key'),
     credentials: file(
       'File of NAME=VALUE lines: RESTIC_REST_USERNAME and RESTIC_REST_PASSWORD, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.',

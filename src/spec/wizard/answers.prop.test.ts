@@ -85,6 +85,7 @@ it('makes a sound spec of whatever was taken', () => {
       expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual(expected);
       expect(cluster?.hosts[0]?.bmc?.user ?? '').toBe(given.bmcUser);
       expect(cluster?.alertReceivers?.mail?.to.join(', ') ?? 'none').toBe(given.mail);
+      expect(cluster?.backups?.repository ?? 'none').toBe(given.backups);
       expect(cluster?.services['glance']?.['server'] ?? '').toBe(given.nfsImages);
     }),
     { numRuns: cases(300), seed: 20 },

@@ -1,23 +1,41 @@
-// The crontab entries for the backup directory that `hastack init` was given. hastack schedules no backups itself, so
-// they are a comment in the spec, where they are still found after the first apply. Manual: crontab(5)
+// `backups` of the spec that `hastack init` writes, and the files that the operator has to put beside it.
+import type { BackupFile } from '../../model/scheduled-backups.ts';
+import { isThere } from './addresses.ts';
+import type { Given } from './question.ts';
 
-export interface BackupJob {
-  /** The words that start hastack, quoted for a shell like the paths. All are absolute: cron has a short PATH. */
-  readonly program: string;
-  readonly directory: string;
-  readonly spec: string;
+interface NeededFile {
+  readonly key: BackupFile;
+  readonly name: string;
+  readonly holds: string;
 }
 
-export function backupText({ program, directory, spec }: BackupJob): string {
-  const entries = [
-    `17 2 * * * ${program} backup --to ${directory} ${spec}`,
-    `17 4 * * 0 ${program} backup --verify --from ${directory} ${spec}`,
-  ];
+const KEY: NeededFile = {
+  key: 'key',
+  name: 'backups.key',
+  holds: "the repository's password (`openssl rand -hex 32`); keep a copy elsewhere",
+};
+const credentials = (holds: string): NeededFile => ({ key: 'credentials', name: 'backups.env', holds });
+
+const FILES_OF: Readonly<Record<string, readonly NeededFile[]>> = {
+  rest: [credentials('RESTIC_REST_USERNAME=… and RESTIC_REST_PASSWORD=…, or empty if the server needs no login')],
+  s3: [credentials('AWS_ACCESS_KEY_ID=… and AWS_SECRET_ACCESS_KEY=…')],
+  sftp: [
+    { key: 'identity', name: 'backups_ed25519', holds: 'an SSH key for the server, without a passphrase' },
+    { key: 'knownHosts', name: 'backups.known_hosts', holds: 'the output of `ssh-keyscan HOST`' },
+  ],
+};
+
+export function backupFiles({ backups }: Given): readonly NeededFile[] {
+  return isThere(backups) ? [KEY, ...(FILES_OF[backups.split(':')[0] ?? ''] ?? [])] : [];
+}
+
+export function backupText(given: Given): readonly string[] {
+  if (!isThere(given.backups)) return [];
   const lines = [
-    'Backups of the control plane: daily, and a test restore on Sundays (docs/guide/backup.md).',
-    'After the first apply, add these two lines with `crontab -e`:',
-    // For cron, a bare % ends the command.
-    ...entries.map((entry) => entry.replaceAll('%', String.raw`\%`)),
+    '# Instances, volumes and the control plane, daily at 02:00 UTC (docs/guide/scheduled-backups.md).',
+    'backups:',
+    `  repository: ${JSON.stringify(given.backups)}`,
+    ...backupFiles(given).map(({ key, name }) => `  ${key}: ${name}`),
   ];
-  return `${lines.join('\n').replaceAll(/^/gm, '# ')}\n`;
+  return [lines.join('\n')];
 }

@@ -1,6 +1,7 @@
 // Questions about fencing, alerts and backups. BMC and mail addresses have no example defaults: a forgotten example
 // would send passwords and alerts to somebody else's machine.
 import { plural } from '../../lib/text.ts';
+import { holdsLogin, repository } from '../schema/backups.ts';
 import { mailAddress, mailServer as smtpServer } from '../services/monitoring.ts';
 import { addressText, addressesIn, isThere, ownerOf, quoted } from './addresses.ts';
 import { ENOUGH } from './layouts.ts';
@@ -108,16 +109,14 @@ export const mailUser: Question = {
 };
 
 export const backups: Question = {
-  asks: 'A directory on this machine for backups of the control plane?',
-  help: 'Best on another disk or a mounted NAS, such as /mnt/nas/cloud. You get the lines for your crontab. Or none.',
+  asks: 'A restic repository outside the cluster, for daily backups?',
+  help: 'rest:https://HOST/NAME, s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH, or a path that the controllers mount. Or none.',
   usual: () => NONE,
   take: (answer) => {
     if (isNone(answer)) return { value: NONE };
-    if (answer.startsWith('/') && isPrintable(answer)) return { value: answer };
-    return {
-      wrong: `${quoted(answer)} is not an absolute path`,
-      write: 'write it like /srv/backups, or none; a NAS or a bucket has to be mounted on this machine',
-    };
+    if (holdsLogin(answer)) return { wrong: 'the address holds a login', write: 'leave it out: it goes into a file' };
+    if (repository.safeParse(answer).success && isPrintable(answer)) return { value: answer };
+    return { wrong: `${quoted(answer)} is not a restic repository`, write: `write ${repository.meta()?.title}; or none` };
   },
 };
 

@@ -25,12 +25,6 @@ export const BACKUPS_OFF: Gap = {
     'Add `backups:` (docs/guide/scheduled-backups.md), or schedule `hastack backup --to DIR` for the control plane alone.',
 };
 
-const BACKUPS_PREPARED: Gap = {
-  ...BACKUPS_OFF,
-  remediation:
-    'After the first apply, add the two lines at the end of the spec to your crontab. Back up images, volumes and instance disks separately.',
-};
-
 const FAILOVER: Gap = {
   message: 'There is no failover.',
   impact: 'The cloud is down while its only controller is.',
@@ -56,14 +50,13 @@ const CEPH_ALERTS: Gap = {
   remediation: 'Add metrics: true under ceph, and rehearse it (docs/guide/monitoring.md).',
 };
 
-/** `hasCrontab`: the spec ends with the crontab entries for backups. */
-export function stillOff(text: string, file: string, hasCrontab = false): readonly Gap[] {
+export function stillOff(text: string, file: string): readonly Gap[] {
   const { findings, cluster } = checkSpec(text, file);
   const found = RULES.flatMap((id) => findings.filter(({ rule }) => rule === id));
   return [
     ...(cluster === undefined ? [] : layoutGaps(cluster)),
     ...found.map(({ message, impact, remediation }) => ({ message, impact, remediation })),
-    hasCrontab ? BACKUPS_PREPARED : BACKUPS_OFF,
+    ...(cluster?.backups === undefined ? [BACKUPS_OFF] : []),
   ];
 }
 

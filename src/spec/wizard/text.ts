@@ -4,6 +4,7 @@ import { DEFAULT_PRESET } from '../presets/names.ts';
 import { availability, document } from '../presets/text.ts';
 import { PAIR_AVAILABILITY, twoNodeDrbd } from '../presets/two-node-drbd.ts';
 import { addressesIn, isThere } from './addresses.ts';
+import { backupText } from './backup-text.ts';
 import { ENOUGH, layoutText, serversOf, survivalText } from './layouts.ts';
 import { hasExternal } from './network-questions.ts';
 import { NONE } from './question.ts';
@@ -22,6 +23,7 @@ export function cloudText(given: Given): string {
     hosts(given),
     ...targets(given),
     servicesText(given),
+    ...backupText(given),
     starterCloud(given),
     LAST,
   );
