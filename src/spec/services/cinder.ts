@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
-import { FEW_PROCESSORS, WORKERS, mode, purgeAfterDays, workers } from './shared.ts';
+import { WORKERS, mode, purgeAfterDays, workers } from './shared.ts';
 
 export default service({
   title: 'Cinder (volumes)',
@@ -30,14 +30,5 @@ export default service({
       .describe('nfs: server and path of the export, `10.10.10.50:/cinder`.'),
     volumeGroup: value.volumeGroup.optional().describe('lvm: the volume group, on each of its hosts.'),
   },
-  profiles: [
-    ...WORKERS,
-    {
-      for: 'twin',
-      in: ['cinder.conf', 'DEFAULT'],
-      // For NFS and LVM it starts Python several times for each look.
-      set: { backend_stats_polling_interval: 600 },
-      why: FEW_PROCESSORS,
-    },
-  ],
+  profiles: WORKERS,
 });
