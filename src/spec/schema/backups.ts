@@ -15,13 +15,13 @@ const file = (description: string, example: string) =>
   value.path.describe(description).meta({ title: 'a path, relative to this file', examples: [example] });
 
 export const repository = z
-      .string()
-      .regex(/^(?:\/|sftp:|s3:|rest:https?:\/\/)[^\0\n]+$/)
-      .describe('A restic repository outside the cluster. A path must be mounted on every control host.')
-      .meta({
-        title: 'rest:https://HOST/NAME, s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH or an absolute path',
-        examples: ['rest:https://backup.example.org:8000/campus'],
-      });
+  .string()
+  .regex(/^(?:\/|sftp:|s3:|rest:https?:\/\/)[^\0\n]+$/)
+  .describe('A restic repository outside the cluster. A path must be mounted on every control host.')
+  .meta({
+    title: 'rest:https://HOST/NAME, s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH or an absolute path',
+    examples: ['rest:https://backup.example.org:8000/campus'],
+  });
 
 export function holdsLogin(address: string): boolean {
   return /^(?:rest|s3):(?:https?:\/\/)?[^/]*@/.test(address);

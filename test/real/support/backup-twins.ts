@@ -86,9 +86,9 @@ export async function leftInCeph(): Promise<readonly string[]> {
 }
 
 /** Makes the schedule's last run look missed. */
-export async function makeDue(): Promise<void> {
-  const record = `JSON_OBJECT('started', 0, 'since', UNIX_TIMESTAMP(), 'finished', NULL, 'host', 'srv1')`;
-  await on('srv1', `mariadb -e "REPLACE INTO hastack_backups.records VALUES ('run', ${record})"`);
+export async function makeDue(host = 'srv1'): Promise<void> {
+  const record = `JSON_OBJECT('started', 0, 'since', UNIX_TIMESTAMP(), 'finished', NULL, 'host', '${host}')`;
+  await on(host, `mariadb -e "REPLACE INTO hastack_backups.records VALUES ('run', ${record})"`);
 }
 
 /** Starts the timer, and shows the journal until the run has ended. The first error in it fails at once. */
