@@ -21,6 +21,7 @@ interface Conversion extends Omit<Copy, 'progress'> {
 const NAME = 'guest';
 const REPORT_MS = 30_000;
 const PACKAGE = { from: 'virt-v2v nbdkit libnbd-bin' };
+const WITHOUT_KVM = ['env', 'LIBGUESTFS_BACKEND_SETTINGS=force_tcg'];
 
 /** Debian 12's package does not depend on the other two, and virt-v2v looks for nbdcopy only after the conversion. */
 export async function requireVirtV2v(signal?: AbortSignal): Promise<void> {
@@ -39,7 +40,9 @@ export async function convertGuest(disks: readonly OpenDisk[], conversion: Conve
     if (message !== undefined) tell(`virt-v2v: ${message}`);
   };
   const output = ['-o', 'local', '-os', path, '-of', format, '-on', NAME];
-  const argv = ['virt-v2v', '--root', 'first', '-i', 'libvirtxml', input, ...output];
+  const emulated = !(await hasVirtualisation(signal));
+  if (emulated) tell('this machine has no VT-x or AMD-V, so the conversion runs on an emulated CPU and is slow');
+  const argv = [...(emulated ? WITHOUT_KVM : []), 'virt-v2v', '--root', 'first', '-i', 'libvirtxml', input, ...output];
   const ended = new AbortController();
   void reportGrowth(conversion, ended.signal).catch(() => undefined);
   const { status, stderr } = await runTool(argv, { ...PACKAGE, onLine, signal }).finally(() => ended.abort());
@@ -51,6 +54,11 @@ export async function convertGuest(disks: readonly OpenDisk[], conversion: Conve
       `virt-v2v failed: ${stderr.slice(-1000)}`,
     hint: 'fix the cause and run the same command again. For a guest that virt-v2v does not support, --discard this import and use --unconverted',
   });
+}
+
+/** A VM without it can still have /dev/kvm (PVM). libguestfs would use that, and its kernel would hang. */
+async function hasVirtualisation(signal?: AbortSignal): Promise<boolean> {
+  return (await runTool(['grep', '-qwE', 'vmx|svm', '/proc/cpuinfo'], { from: 'grep', signal })).status === 0;
 }
 
 /** virt-v2v shows the progress of its copy only on a terminal of its own. Rejects when it is stopped. */
