@@ -21,7 +21,12 @@ export function backupFileReadings({ backups }: Cluster, world: Files) {
   return BACKUP_FILES.flatMap((name) => {
     const path = backups?.files[name];
     if (path === undefined) return [];
-    return [{ key: `backups.${name}`, secret: backupSecret(name), read: async () => readFile(name, path, world) }];
+    const read = async () => {
+      const text = await readFile(name, path, world);
+      if (name === 'credentials' && backups?.repository.startsWith('s3:')) requireS3Keys(text);
+      return text;
+    };
+    return [{ key: `backups.${name}`, secret: backupSecret(name), read }];
   });
 }
 
@@ -57,6 +62,14 @@ function variableOf(line: string, index: number): readonly (readonly [string, st
     `has no known NAME=VALUE in line ${index + 1}`,
     'Use RESTIC_REST_USERNAME, RESTIC_REST_PASSWORD, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY or AWS_DEFAULT_REGION.',
   );
+}
+
+/** Without both, restic looks for other credentials, at last at the metadata address of EC2. */
+function requireS3Keys(variables: string): void {
+  const given = Object.keys(JSON.parse(variables) as object);
+  const missing = ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY'].filter((name) => !given.includes(name));
+  if (missing.length > 0)
+    throw mistake('credentials', `lacks ${missing.join(' and ')}`, 'An S3 repository needs both.');
 }
 
 /** OpenSSH's format names its cipher first: `none`. */

@@ -61,6 +61,11 @@ it.each([
   [backups(REST), { k: ' \n' }, /not one line/],
   [backups(REST, '  credentials: c\n'), { k: 'k', c: '\nsesame' }, /in line 2/],
   [
+    backups('s3:https://s3.example.org/a', '  credentials: c\n'),
+    { k: 'k', c: 'AWS_SECRET_ACCESS_KEY=sesame' },
+    /lacks AWS_ACCESS_KEY_ID\./,
+  ],
+  [
     backups(SFTP, '  identity: i\n  knownHosts: h\n'),
     { k: 'k', i: 'ssh-ed25519 sesame', h: '' },
     /private key.*no host key/,
