@@ -24,8 +24,8 @@ HOLDS: dict[str, tuple[str, float]] = {
 }
 
 
-def virsh(*words: str, seconds: float = 40) -> str:
-    return run("virsh", "--connect=qemu:///system", *words, seconds=seconds, label=f"virsh {words[0]}")
+def virsh(*words: str, seconds: float = 40, keep: tuple[int, ...] = ()) -> str:
+    return run("virsh", "--connect=qemu:///system", *words, seconds=seconds, label=f"virsh {words[0]}", keep=keep)
 
 
 class Guest:
@@ -34,6 +34,7 @@ class Guest:
         self.xml = ElementTree.fromstring(virsh("dumpxml", uuid))
         self.state = virsh("domstate", uuid).strip()
         self.is_active = self.xml.get("id") is not None
+        self.locks: dict[str, int] = {}
 
     def has_agent(self) -> bool:
         return self.xml.find("devices/channel/target[@name='org.qemu.guest_agent.0'][@state='connected']") is not None
@@ -66,7 +67,7 @@ class Guest:
         started = time.monotonic()
         with self.guarded(kind) as mark:
             try:
-                virsh("domfsfreeze" if kind == "frozen" else "suspend", self.uuid, seconds=FREEZE_SECONDS)
+                self.begin(kind, "domfsfreeze" if kind == "frozen" else "suspend")
                 held = True
             except Failure as failure:
                 if kind == "paused":
@@ -93,7 +94,12 @@ class Guest:
             fcntl.flock(file, fcntl.LOCK_EX)
             run("systemd-run", "--quiet", "--collect", f"--unit=hastack-backups-guard-{mark.name}",
                 "--property=Restart=on-failure", sys.executable, "-B", str(PROGRAMS / "guests.py"), str(mark))
+            self.locks[kind] = file.fileno()
             yield mark
+
+    def begin(self, kind: str, command: str, *words: str) -> None:
+        """virsh shares the lock: if it outlives this process, the guard must not undo the hold before it begins."""
+        virsh(command, self.uuid, *words, seconds=FREEZE_SECONDS, keep=(self.locks[kind],))
 
     def begin_job(self, targets: list[str]) -> Path:
         """Exports the disks as they are now by NBD, and returns the socket. libvirt keeps old blocks beside it."""
@@ -110,7 +116,7 @@ class Guest:
             ElementTree.SubElement(disk, "scratch", file=str(found[0] / f"backup-{target}.qcow2"))
         request = found[0] / "backup.xml"
         request.write_bytes(ElementTree.tostring(job))
-        virsh("backup-begin", self.uuid, str(request), seconds=FREEZE_SECONDS)
+        self.begin("job", "backup-begin", str(request))
         return socket
 
 

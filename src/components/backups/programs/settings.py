@@ -82,9 +82,11 @@ def last_line(text: str) -> str:
     return next((line.strip() for line in reversed(text.splitlines()) if line.strip()), "no message")
 
 
-def run(*words: str, seconds: float = 60, label: str = "") -> str:
+def run(*words: str, seconds: float = 60, label: str = "", keep: tuple[int, ...] = ()) -> str:
+    """`keep`: file descriptors that the command inherits."""
     try:
-        done = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=seconds)
+        done = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=seconds,
+                              pass_fds=keep)
     except subprocess.TimeoutExpired:
         raise Failure(f"{label or words[0]}: no answer in {seconds:.0f} s") from None
     if done.returncode != 0:

@@ -18,7 +18,8 @@ LAYER = "hastack-backup-20270301T020000Z-0a1b2c"
 PROGRAMS = {
     "virsh": f"""case $2 in
       dumpxml) cat "$HERE/xml" ;; domstate) echo running ;; list) echo {UUID} ;;
-      *) echo "$2" >>"$HERE/log"; [ ! -e "$HERE/refuse-$2" ] ;;
+      *) if [ -e "$HERE/kill-$2" ]; then kill -KILL $PPID; sleep 3; fi
+         echo "$2" >>"$HERE/log"; [ ! -e "$HERE/refuse-$2" ] ;;
     esac""",
     "rbd": f"""case "$1 $2" in
       "snap ls") echo '[{{"name": "{LAYER}.0"}}]' ;;
@@ -71,6 +72,11 @@ class HoldsTest(unittest.TestCase):
         (self.here / "kill").touch()
         self.assertRaisesRegex(Failure, "the agent was killed", self.hold, DISKS + AGENT)
         self.assertIn("domfsthaw", self.done())
+
+    def test_thawed_when_the_freeze_outlives_its_caller(self) -> None:
+        (self.here / "kill-domfsfreeze").touch()
+        self.assertRaisesRegex(Failure, "the agent was killed", self.hold, DISKS + AGENT)
+        self.assertEqual(self.done(), "domfsfreeze domfsthaw")
 
     def test_no_clone_that_would_block_a_rebuild(self) -> None:
         (self.here / "no-trash").touch()
