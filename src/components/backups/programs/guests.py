@@ -9,7 +9,7 @@ import os
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -47,8 +47,7 @@ class Guest:
     @contextmanager
     def still(self, pause: bool) -> Iterator[Json]:
         """Yields the consistency that was reached; it is final afterwards. `pause`: the disks are taken one by one."""
-        reached: Json = {"consistency": "stopped" if self.state == "shut off" else "crash"}
-        started = time.monotonic()
+        reached: Json = {"consistency": "stopped" if self.state == "shut off" else "crash", "heldSeconds": 0}
         may_freeze = self.state == "running" and self.has_agent()
         # Its guard could thaw the guest in the middle of this freeze.
         if may_freeze and any(Path(self.host.run).glob(f"{self.uuid}.frozen.*")):
@@ -57,7 +56,6 @@ class Guest:
             with self.hold("paused", self.state == "running" and pause and not frozen, reached):
                 reached["consistency"] = "frozen" if frozen else reached["consistency"]
                 yield reached
-        reached["heldSeconds"] = round(time.monotonic() - started, 2)
 
     @contextmanager
     def hold(self, kind: str, wanted: bool, reached: Json) -> Iterator[bool]:
@@ -66,6 +64,7 @@ class Guest:
             return
         started = time.monotonic()
         with self.guarded(kind) as mark:
+            asked = time.monotonic()
             try:
                 self.begin(kind, "domfsfreeze" if kind == "frozen" else "suspend")
                 held = True
@@ -84,6 +83,8 @@ class Guest:
                 elif held and kind == "frozen":
                     # Windows thaws by itself after ten seconds, and reports that here.
                     reached.update(consistency="crash", note="the guest agent did not confirm the thaw")
+                if held:
+                    reached["heldSeconds"] = round(time.monotonic() - asked, 2)
 
     @contextmanager
     def guarded(self, kind: str) -> Iterator[Path]:
@@ -144,15 +145,16 @@ def has_backup_job(uuid: str) -> bool:
 
 
 def undo(uuid: str, kind: str) -> bool:
-    """True when nothing is left to undo."""
+    """True when nothing is left to undo. The guest waits, so its state is only asked for after a failure."""
     try:
-        if uuid not in virsh("list", "--uuid", *(["--state-paused"] if kind == "paused" else [])).split():
-            return True
         # Any other job is a migration or the like, and not ours.
         if kind != "job" or has_backup_job(uuid):
             virsh(HOLDS[kind][0], uuid, seconds=FREEZE_SECONDS)
         return True
     except Failure as failure:
+        with suppress(Failure):
+            if uuid not in virsh("list", "--uuid", *(["--state-paused"] if kind == "paused" else [])).split():
+                return True
         print(failure, file=sys.stderr, flush=True)
         return False
 
