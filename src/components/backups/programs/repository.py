@@ -1,6 +1,7 @@
 """The restic repository. Manual: https://restic.readthedocs.io/en/v0.18.0/075_scripting.html"""
 import json
 import os
+import re
 import signal
 import subprocess
 import tempfile
@@ -16,6 +17,8 @@ MISSING, LOCKED, WRONG_KEY = 10, 11, 12
 # restic would retry a failing request for 15 minutes, for every disk anew.
 PATIENCE = 60
 WATCH_SECONDS = 2
+# After this, as on a full disk, restic 0.18.0 reads no more and waits forever for its exporter to end.
+GAVE_UP = re.compile(r"^Save\(<data/\w+>\) failed: (.*)", re.MULTILINE)
 
 Watch = Callable[[], None]
 
@@ -109,7 +112,10 @@ class Repository:
             with suppress(subprocess.TimeoutExpired):
                 process.wait(WATCH_SECONDS)
                 return
-            said, now = last_line(errors.read_text(errors="replace")), time.monotonic()
+            text, now = errors.read_text(errors="replace"), time.monotonic()
+            if gave_up := GAVE_UP.search(text):
+                raise RepositoryFailure(f"the repository {self.settings.repository} is not usable: {gave_up[1]}")
+            said = last_line(text)
             if ", retrying after " not in said:
                 well = now
             if now - well > PATIENCE or now - started > seconds:
