@@ -135,6 +135,9 @@ class Repository:
             said = [line.split(": ", 1)[1] for line in lines if line.startswith("subprocess ")]
             return Failure(f"the disk could not be read: {said[-1] if said else lines[-1]}")
         fatal = next((line for line in lines if line.startswith("Fatal: ")), lines[-1] if lines else f"status {code}")
+        if "sftp session" in fatal:
+            # restic only knows that ssh has ended.
+            fatal = next((line.split(": ", 1)[1] for line in lines[::-1] if line.startswith("subprocess ssh: ")), fatal)
         return RepositoryFailure(f"the repository {location} is not usable: {fatal.removeprefix('Fatal: ')}", code)
 
 
