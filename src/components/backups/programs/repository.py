@@ -116,6 +116,9 @@ class Repository:
             if gave_up := GAVE_UP.search(text):
                 raise RepositoryFailure(f"the repository {self.settings.repository} is not usable: {gave_up[1]}")
             said = last_line(text)
+            # restic retries this as if it could pass, although `init` creates the bucket.
+            if "The specified bucket does not exist" in said:
+                raise self.failure(MISSING, text)
             if ", retrying after " not in said:
                 well = now
             if now - well > PATIENCE or now - started > seconds:
