@@ -153,12 +153,14 @@ def message_of(line: str) -> str:
 
 
 def stop(process: "subprocess.Popen[bytes]") -> None:
-    """With its exporter. On SIGINT restic removes its lock."""
-    for how in (signal.SIGINT, signal.SIGKILL):
-        with suppress(ProcessLookupError):
-            os.killpg(process.pid, how)
-        with suppress(subprocess.TimeoutExpired):
-            process.wait(5)
+    """With its exporter. On SIGINT restic removes its lock, for which it needs its ssh with SFTP."""
+    process.send_signal(signal.SIGINT)
+    with suppress(subprocess.TimeoutExpired):
+        process.wait(5)
+    with suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGKILL)
+    with suppress(subprocess.TimeoutExpired):
+        process.wait(5)
 
 
 def is_mounted(path: Path) -> bool:
