@@ -9,7 +9,7 @@ import os
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -24,8 +24,8 @@ HOLDS: dict[str, tuple[str, float]] = {
 }
 
 
-def virsh(*words: str, seconds: float = 40) -> str:
-    return run("virsh", "--connect=qemu:///system", *words, seconds=seconds, label=f"virsh {words[0]}")
+def virsh(*words: str, seconds: float = 40, keep: tuple[int, ...] = ()) -> str:
+    return run("virsh", "--connect=qemu:///system", *words, seconds=seconds, label=f"virsh {words[0]}", keep=keep)
 
 
 class Guest:
@@ -34,6 +34,7 @@ class Guest:
         self.xml = ElementTree.fromstring(virsh("dumpxml", uuid))
         self.state = virsh("domstate", uuid).strip()
         self.is_active = self.xml.get("id") is not None
+        self.locks: dict[str, int] = {}
 
     def has_agent(self) -> bool:
         return self.xml.find("devices/channel/target[@name='org.qemu.guest_agent.0'][@state='connected']") is not None
@@ -46,8 +47,7 @@ class Guest:
     @contextmanager
     def still(self, pause: bool) -> Iterator[Json]:
         """Yields the consistency that was reached; it is final afterwards. `pause`: the disks are taken one by one."""
-        reached: Json = {"consistency": "stopped" if self.state == "shut off" else "crash"}
-        started = time.monotonic()
+        reached: Json = {"consistency": "stopped" if self.state == "shut off" else "crash", "heldSeconds": 0}
         may_freeze = self.state == "running" and self.has_agent()
         # Its guard could thaw the guest in the middle of this freeze.
         if may_freeze and any(Path(self.host.run).glob(f"{self.uuid}.frozen.*")):
@@ -56,7 +56,6 @@ class Guest:
             with self.hold("paused", self.state == "running" and pause and not frozen, reached):
                 reached["consistency"] = "frozen" if frozen else reached["consistency"]
                 yield reached
-        reached["heldSeconds"] = round(time.monotonic() - started, 2)
 
     @contextmanager
     def hold(self, kind: str, wanted: bool, reached: Json) -> Iterator[bool]:
@@ -65,8 +64,9 @@ class Guest:
             return
         started = time.monotonic()
         with self.guarded(kind) as mark:
+            asked = time.monotonic()
             try:
-                virsh("domfsfreeze" if kind == "frozen" else "suspend", self.uuid, seconds=FREEZE_SECONDS)
+                self.begin(kind, "domfsfreeze" if kind == "frozen" else "suspend")
                 held = True
             except Failure as failure:
                 if kind == "paused":
@@ -83,6 +83,8 @@ class Guest:
                 elif held and kind == "frozen":
                     # Windows thaws by itself after ten seconds, and reports that here.
                     reached.update(consistency="crash", note="the guest agent did not confirm the thaw")
+                if held:
+                    reached["heldSeconds"] = round(time.monotonic() - asked, 2)
 
     @contextmanager
     def guarded(self, kind: str) -> Iterator[Path]:
@@ -93,7 +95,12 @@ class Guest:
             fcntl.flock(file, fcntl.LOCK_EX)
             run("systemd-run", "--quiet", "--collect", f"--unit=hastack-backups-guard-{mark.name}",
                 "--property=Restart=on-failure", sys.executable, "-B", str(PROGRAMS / "guests.py"), str(mark))
+            self.locks[kind] = file.fileno()
             yield mark
+
+    def begin(self, kind: str, command: str, *words: str) -> None:
+        """virsh shares the lock: if it outlives this process, the guard must not undo the hold before it begins."""
+        virsh(command, self.uuid, *words, seconds=FREEZE_SECONDS, keep=(self.locks[kind],))
 
     def begin_job(self, targets: list[str]) -> Path:
         """Exports the disks as they are now by NBD, and returns the socket. libvirt keeps old blocks beside it."""
@@ -110,7 +117,7 @@ class Guest:
             ElementTree.SubElement(disk, "scratch", file=str(found[0] / f"backup-{target}.qcow2"))
         request = found[0] / "backup.xml"
         request.write_bytes(ElementTree.tostring(job))
-        virsh("backup-begin", self.uuid, str(request), seconds=FREEZE_SECONDS)
+        self.begin("job", "backup-begin", str(request))
         return socket
 
 
@@ -138,15 +145,16 @@ def has_backup_job(uuid: str) -> bool:
 
 
 def undo(uuid: str, kind: str) -> bool:
-    """True when nothing is left to undo."""
+    """True when nothing is left to undo. The guest waits, so its state is only asked for after a failure."""
     try:
-        if uuid not in virsh("list", "--uuid", *(["--state-paused"] if kind == "paused" else [])).split():
-            return True
         # Any other job is a migration or the like, and not ours.
         if kind != "job" or has_backup_job(uuid):
             virsh(HOLDS[kind][0], uuid, seconds=FREEZE_SECONDS)
         return True
     except Failure as failure:
+        with suppress(Failure):
+            if uuid not in virsh("list", "--uuid", *(["--state-paused"] if kind == "paused" else [])).split():
+                return True
         print(failure, file=sys.stderr, flush=True)
         return False
 

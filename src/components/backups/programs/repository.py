@@ -1,6 +1,7 @@
 """The restic repository. Manual: https://restic.readthedocs.io/en/v0.18.0/075_scripting.html"""
 import json
 import os
+import re
 import signal
 import subprocess
 import tempfile
@@ -16,6 +17,8 @@ MISSING, LOCKED, WRONG_KEY = 10, 11, 12
 # restic would retry a failing request for 15 minutes, for every disk anew.
 PATIENCE = 60
 WATCH_SECONDS = 2
+# After this, as on a full disk, restic 0.18.0 reads no more and waits forever for its exporter to end.
+GAVE_UP = re.compile(r"^Save\(<data/\w+>\) failed: (.*)", re.MULTILINE)
 
 Watch = Callable[[], None]
 
@@ -109,7 +112,13 @@ class Repository:
             with suppress(subprocess.TimeoutExpired):
                 process.wait(WATCH_SECONDS)
                 return
-            said, now = last_line(errors.read_text(errors="replace")), time.monotonic()
+            text, now = errors.read_text(errors="replace"), time.monotonic()
+            if gave_up := GAVE_UP.search(text):
+                raise RepositoryFailure(f"the repository {self.settings.repository} is not usable: {gave_up[1]}")
+            said = last_line(text)
+            # restic retries this as if it could pass, although `init` creates the bucket.
+            if "The specified bucket does not exist" in said:
+                raise self.failure(MISSING, text)
             if ", retrying after " not in said:
                 well = now
             if now - well > PATIENCE or now - started > seconds:
@@ -129,6 +138,9 @@ class Repository:
             said = [line.split(": ", 1)[1] for line in lines if line.startswith("subprocess ")]
             return Failure(f"the disk could not be read: {said[-1] if said else lines[-1]}")
         fatal = next((line for line in lines if line.startswith("Fatal: ")), lines[-1] if lines else f"status {code}")
+        if "sftp session" in fatal:
+            # restic only knows that ssh has ended.
+            fatal = next((line.split(": ", 1)[1] for line in lines[::-1] if line.startswith("subprocess ssh: ")), fatal)
         return RepositoryFailure(f"the repository {location} is not usable: {fatal.removeprefix('Fatal: ')}", code)
 
 
@@ -141,12 +153,14 @@ def message_of(line: str) -> str:
 
 
 def stop(process: "subprocess.Popen[bytes]") -> None:
-    """With its exporter. On SIGINT restic removes its lock."""
-    for how in (signal.SIGINT, signal.SIGKILL):
-        with suppress(ProcessLookupError):
-            os.killpg(process.pid, how)
-        with suppress(subprocess.TimeoutExpired):
-            process.wait(5)
+    """With its exporter. On SIGINT restic removes its lock, for which it needs its ssh with SFTP."""
+    process.send_signal(signal.SIGINT)
+    with suppress(subprocess.TimeoutExpired):
+        process.wait(5)
+    with suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGKILL)
+    with suppress(subprocess.TimeoutExpired):
+        process.wait(5)
 
 
 def is_mounted(path: Path) -> bool:
