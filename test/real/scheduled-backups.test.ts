@@ -2,7 +2,7 @@
 //   HASTACK_DEPLOY=backups HASTACK_KEEP_TWINS=1 npm run real -- test/real/scheduled-backups.test.ts --bail 1
 //   HASTACK_TWINS=SPEC npm run real -- test/real/scheduled-backups.test.ts -t 'step 4:'
 // Steps 1 to 9 run in any order. Step 10 replaces the twins, and needs step 8; steps 11 and 12 run on the new ones.
-// The end of a chain and guests' agents are tested without twins: scripts/backup-programs.sh.
+// The end of a chain is tested without twins (scripts/backup-programs.sh), and freezing in backups-freeze.test.ts.
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';

@@ -123,9 +123,19 @@ systemctl kill --signal=${signal} ${NAME}`,
   );
 }
 
-/** During `work`, kills the agent of srv2 once, when it has paused a guest. Its mark ends with its process id. */
-export async function withAgentKilled<T>(work: () => Promise<T>): Promise<T> {
-  const script = `until mark=$(ls /run/${NAME}/*.paused.* 2>/dev/null) && [ -n "$(virsh list --uuid --state-paused)" ]; do sleep 0.1; done
+/** A script for srv2, which prints `frozen` or `thawed` in JSON. */
+export function freezeStatus(instance: string): string {
+  return `virsh qemu-agent-command ${instance} '{"execute": "guest-fsfreeze-status"}'`;
+}
+
+/** During `work`, kills the agent of srv2 once: when it has frozen that instance, or else paused any. */
+export async function withAgentKilled<T>(work: () => Promise<T>, frozen?: string): Promise<T> {
+  const [kind, isHeld] =
+    frozen === undefined
+      ? ['paused', 'virsh list --uuid --state-paused | grep -q .']
+      : ['frozen', `${freezeStatus(frozen)} | grep -q frozen`];
+  // The mark ends with the agent's process id.
+  const script = `until mark=$(ls /run/${NAME}/*.${kind}.* 2>/dev/null) && ${isHeld}; do sleep 0.1; done
 kill -KILL "\${mark##*.}"`;
   await on('srv2', sh`systemd-run --collect --unit=agent-killer --expand-environment=no sh -c ${script}`);
   try {
