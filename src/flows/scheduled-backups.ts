@@ -39,7 +39,7 @@ export async function backupJobFlow(input: RunInput, { command, request, say }: 
     await run(
       `${sh`systemd-run --quiet --collect ${options}`} ${SCHEDULER} ${sh`${command} ${JSON.stringify(request)}`}`,
     );
-    say(`running on ${session.host} as ${unit}.service; it goes on if this command is interrupted`);
+    say(`running on ${session.host} as ${unit}.service, which continues without this connection`);
     for (let shown = 0; ;) {
       const text = await run(sh`systemctl is-active ${unit}; tail -n ${`+${shown + 1}`} ${log} 2>/dev/null || :`);
       const [state = '', ...lines] = text.split('\n').slice(0, -1);
