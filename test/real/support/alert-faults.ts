@@ -244,7 +244,8 @@ END`;
 /**
  * These need more than a script: a mail server that is away (monitoring.test.ts), a full cloud (monitoring-room.test.ts),
  * an ACME server that is down (acme.test.ts), a user of the portal (desktop-edge.test.ts), Swift (swift.test.ts),
- * Valkey (telemetry.test.ts), Octavia (octavia.test.ts). Those of scheduled backups have fired only in promtool's tests.
+ * Valkey (telemetry.test.ts), Octavia (octavia.test.ts), a failed backup (scheduled-backups.test.ts).
+ * The other alerts of backups have fired only in promtool's tests.
  */
 export const OWN_TESTS = [
   'AlertsUndelivered',
