@@ -2,7 +2,10 @@
 # Tests the programs of scheduled backups against the real engines, in namespaces of their own. As root on Debian 13:
 #   apt-get install restic restic-rest-server mariadb-server python3-pymysql libnbd-bin python3-libnbd qemu-utils
 #   sh scripts/backup-programs.sh test_repository
-#   test_ceph also needs ceph-mon, ceph-osd and qemu-block-extra.
+# The others also need ceph-mon, ceph-osd and qemu-block-extra:
+#   test_ceph
+#   test_targets measures speed, growth and memory. SPEED_MIB is the size of the timed disk, at most 3072.
+#   test_kinds needs radosgw, openssh-server, apache2-utils, openssl, nodejs and `npm ci`.
 #   test_guests needs libvirt-daemon-system, qemu-system-x86, and in GUEST the image of `npm run debian-guest`.
 set -eu
 cd "$(dirname "$0")/../src/components/backups/testing"

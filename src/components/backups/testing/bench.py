@@ -14,6 +14,7 @@ import time
 import unittest
 import uuid
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -51,6 +52,15 @@ def listens(port: int) -> bool:
 
 def succeeds(*words: str) -> bool:
     return subprocess.run(words, capture_output=True).returncode == 0
+
+
+def cpu_seconds() -> float:
+    """Of all processes in the test's namespace, with the servers, and with those that have ended."""
+    ticks = 0
+    for path in Path("/proc").glob("[0-9]*/stat"):
+        with suppress(OSError):
+            ticks += sum(map(int, path.read_text().rpartition(")")[2].split()[11:15]))
+    return ticks / os.sysconf("SC_CLK_TCK")
 
 
 def digest(*command: str) -> str:

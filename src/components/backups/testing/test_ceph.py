@@ -1,61 +1,20 @@
 """Incremental backups, on a Ceph of one OSD."""
 import random
-import time
-import uuid
-from pathlib import Path
 
-from bench import MIB, ROOT, Bench, digest, figure, listens, scribble, start, stop, succeeds
+from bench import MIB, Bench, digest, figure, scribble, succeeds
 from catalog import new_id
 from ceph import PREFIX, Ceph, clone_of
+from one_osd import HOST, rbd, start_ceph
 from settings import Json, run, until
-
-CONF = f"""[global]
-fsid = {uuid.uuid4()}
-mon_host = v2:127.0.0.1:3300
-public_addr = 127.0.0.1
-osd_pool_default_size = 1
-mon_data_avail_crit = 0
-mon_data = {ROOT}/mon
-osd_data = {ROOT}/osd
-run_dir = {ROOT}
-log_to_file = false
-bluestore_block_size = {4 << 30}
-osd_mclock_skip_benchmark = true
-"""
-
-
-def rbd(*words: str) -> str:
-    return run("rbd", *words)
 
 
 class CephTest(Bench):
-    host = {"ceph": ["--id=nova", f"--keyring={ROOT}/nova.keyring"], "disk_pools": ["vms"], "volume_pool": "volumes",
-            "ceph_uri": f":id=nova:keyring={ROOT}/nova.keyring"}
+    host = HOST
 
     @classmethod
     def setUpClass(cls) -> None:
         super().setUpClass()
-        Path("/etc/ceph/ceph.conf").write_text(CONF)
-        keys = "/etc/ceph/ceph.client.admin.keyring"
-        run("ceph-authtool", "--create-keyring", keys, "--gen-key", "-n", "mon.", "--cap", "mon", "allow *")
-        run("ceph-authtool", keys, "--gen-key", "-n", "client.admin", "--cap", "mon", "allow *", "--cap", "osd",
-            "allow *")
-        run("ceph-mon", "--mkfs", "-i", "a", "--keyring", keys)
-        cls.addClassCleanup(stop, start("ceph-mon", "-f", "-i", "a", ready=lambda: listens(3300)))
-        osd = str(uuid.uuid4())
-        run("ceph", "osd", "new", osd)
-        (ROOT / "osd").mkdir()
-        run("ceph", "auth", "get-or-create", "osd.0", "mon", "profile osd", "osd", "allow *", "-o",
-            f"{ROOT}/osd/keyring")
-        run("ceph-osd", "-i", "0", "--mkfs", "--osd-uuid", osd)
-        daemon = start("ceph-osd", "-f", "-i", "0", ready=lambda: "1 up" in run("ceph", "osd", "stat"))
-        cls.addClassCleanup(stop, daemon)
-        for pool in ("vms", "volumes", "images"):
-            run("ceph", "osd", "pool", "create", pool, "4")
-            rbd("pool", "init", pool)
-        # As model/ceph.ts grants it.
-        run("ceph", "auth", "get-or-create", "client.nova", "mon", "profile rbd", "osd",
-            "profile rbd pool=vms, profile rbd pool=volumes, profile rbd pool=images", "-o", f"{ROOT}/nova.keyring")
+        start_ceph()
         rbd("create", "--size=64M", "images/base")
         scribble("rbd:images/base", "raw", 0, 48 * MIB)
         rbd("snap", "create", "images/base@snap")
@@ -110,26 +69,6 @@ class CephTest(Bench):
             lengths.append(len(self.catalog().layers))
         self.assertEqual(lengths, [1, 2, 3, 4, 5, 6, 7, 8, 2])
         self.assert_same(f"rbd:{image}", "raw", self.manifests(volume["id"])[-1]["disks"][0])
-
-    def test_size_and_speed(self) -> None:
-        volume, image = self.volume(mib=200)
-        scribble(f"rbd:{image}", "raw", 0, 200 * MIB)
-        self.back_up(projects=[])
-        repository = self.catalog().repository
-        ceph, began = Ceph(self.settings.host), time.monotonic()
-        repository.restic("backup", "--stdin-from-command", "--", *ceph.export(image, None))
-        plain = time.monotonic() - began
-        scribble(f"rbd:{image}", "raw", 0, 200 * MIB)
-        self.back_up()
-        [backup] = [each for each in self.catalog().backups if each.tag("kind") == "volume"]
-        ours = backup.time - self.records.get(f"subject/{volume['id']}")["backedUp"]
-        writes = [f"-cwrite -s {ROOT}/noise {number * 400 * 1024} 4096" for number in range(512)]
-        run("qemu-io", "-f", "raw", *writes, f"rbd:{image}")
-        self.back_up()
-        read = self.catalog().layers[self.manifests(volume["id"])[1]["disks"][0]["layers"][1]].snapshot["summary"]
-        share = read["total_bytes_processed"] / (200 * MIB)
-        figure(f"200 MiB: {ours:.1f} s, rbd into restic {plain:.1f} s; 1 % changed in 4 KiB blocks reads {share:.2%}")
-        self.assertLess(share, 0.03)
 
     def test_a_killed_run_leaves_nothing_after_the_next(self) -> None:
         volume, image = self.volume(mib=150)

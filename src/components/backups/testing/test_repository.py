@@ -1,7 +1,6 @@
 """Full streams from files, and everything that can go wrong with the repository and the schedule."""
 import json
 import os
-import resource
 import time
 from pathlib import Path
 from unittest.mock import patch
@@ -10,7 +9,7 @@ import records
 import report
 import repository
 import scheduler
-from bench import MIB, ROOT, Bench, figure, scribble, stop, succeeds
+from bench import MIB, ROOT, Bench, scribble, stop, succeeds
 from settings import Failure, run, until
 
 
@@ -170,18 +169,3 @@ class RepositoryTest(Bench):
         os.rename(ROOT / "away.sock", ROOT / "database.sock")
         self.assertEqual(holder.exitcode, -9)
         self.assertTrue(self.records.holder("backup"))
-
-    def test_memory_is_flat(self) -> None:
-        def peak(size: int) -> float:
-            def work() -> None:
-                assert self.back_up() == []
-                (self.directory / "peak").write_text(str(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss))
-
-            self.api.objects["volumes"].clear()
-            scribble(self.file_volume(size)[1], "qcow2", 0, 100 * MIB)
-            self.in_background(work).join()
-            return int((self.directory / "peak").read_text()) / 1024
-
-        small, large = peak(1), peak(10)
-        figure(f"largest process: {small:.0f} MiB for 1 GiB, {large:.0f} MiB for 10 GiB")
-        self.assertLess(large, 1.5 * small)
