@@ -13,12 +13,38 @@ const CLUSTER = join(PROMISES, '79f3b233');
 const work = mkdtempSync(join(tmpdir(), 'hastack-promises-'));
 afterAll(() => rmSync(work, { recursive: true }));
 
+function printed(program: string): string {
+  const modules = ['programs', 'testing'].map((each) => join(PROMISES, '../../../src/components/backups', each));
+  const env = { ...process.env, PYTHONPATH: modules.join(':') };
+  return execFileSync('python3', ['-B', join(PROMISES, program), FIXTURE, work], { env, encoding: 'utf8' });
+}
+
 describe.skipIf(spawnSync('restic', ['version']).status !== 0)('a repository of format 1', { timeout: 120_000 }, () => {
   it('gives back a full and an incremental backup', () => {
-    const env = { ...process.env, PYTHONPATH: join(PROMISES, '../../../src/components/backups/programs') };
-    const words = ['-B', join(PROMISES, 'read-disks.py'), FIXTURE, work];
-    const sums = execFileSync('python3', words, { env, encoding: 'utf8' });
-    expect(sums).toBe(readFileSync(join(FIXTURE, 'disks.sha256'), 'utf8'));
+    expect(printed('read-disks.py')).toBe(readFileSync(join(FIXTURE, 'disks.sha256'), 'utf8'));
+  });
+
+  it('gives back an instance, with what it needs in an empty cloud', () => {
+    expect(JSON.parse(printed('restore-instance.py'))).toMatchObject({
+      projects: [{ name: 'web, shop' }],
+      flavors: [{ vcpus: 2, ram: 2048, disk: 1 }],
+      images: [{ hw_machine_type: 'q35' }],
+      subnets: [{ cidr: '192.168.1.0/24', gateway_ip: '192.168.1.1' }],
+      'security-group-rules': [{ direction: 'ingress', protocol: 'tcp', port_range_min: 443 }],
+      ports: [{ mac_address: 'fa:16:3e:5b:1c:07', fixed_ips: [{ ip_address: '192.168.1.5' }] }],
+      volumes: [{ name: 'uploads', size: 1 }],
+      servers: [
+        {
+          name: 'web',
+          status: 'SHUTOFF',
+          tags: ['shop'],
+          metadata: { role: 'front' },
+          key_name: expect.stringMatching(/^restored-/),
+          block_device_mapping_v2: [{ source_type: 'image' }, { source_type: 'volume', disk_bus: 'virtio' }],
+        },
+      ],
+      written: [/\.0\.raw$/, /\.1\.raw$/, /\.1\.diff$/].map((name) => expect.stringMatching(name)),
+    });
   });
 
   it("gives back the operator's state", async () => {
