@@ -112,7 +112,7 @@ class GuestsTest(Bench):
         """The guest counts on vdb, then on vdc: at any moment vdc is equal, or one behind."""
         self.instance("ACTIVE")
         start_in_guest("i=1; while [ ! -e /run/stop ]; do for d in b c; do printf %08d $i | "
-                      "dd of=/dev/vd$d conv=fsync status=none; done; i=$((i+1)); done")
+                       "dd of=/dev/vd$d conv=fsync status=none; done; i=$((i+1)); done")
 
         def count(path: object) -> int:
             with open(str(path), "rb") as file:

@@ -135,7 +135,7 @@ class KindsTest(Bench):
 
     def mount(self, directory: Path) -> None:
         run("mount", "-t", "tmpfs", "-o", "size=80M", "vault", str(directory))
-        self.addCleanup(until, "it is still mounted", 30, lambda: succeeds("umount", str(directory)))
+        self.addCleanup(lambda: until("it is still mounted", 30, lambda: succeeds("umount", str(directory))))
 
     def assert_fills_up(self, path: str) -> None:
         """The earlier backup stays whole, and what the failed one wrote does not keep the next from fitting."""

@@ -109,8 +109,9 @@ class TargetsTest(Bench):
         return int((ROOT / "peak").read_text()) / 1024
 
     def test_memory(self) -> None:
-        fill = {"a file": lambda size: scribble(self.file_volume(size)[1], "qcow2", 0, 100 * MIB),
-                "Ceph": lambda size: self.volume(size * 1024, size * 200)}
+        fill: dict[str, Callable[[int], object]] = {
+            "a file": lambda size: scribble(self.file_volume(size)[1], "qcow2", 0, 100 * MIB),
+            "Ceph": lambda size: self.volume(size * 1024, size * 200)}
         for store, make in fill.items():
             peaks = []
             for size in (1, 10):
