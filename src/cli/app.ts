@@ -22,6 +22,7 @@ import { instanceRoutes } from './instance/routes.ts';
 import { internalCompleteCommand } from './internal-complete.ts';
 import { internalProbeCommand } from './internal-probe.ts';
 import { labRoutes } from './lab/routes.ts';
+import { logsCommand } from './logs.ts';
 import { maintenanceCommand } from './maintenance.ts';
 import { openrcCommand } from './openrc.ts';
 import { openstackCommand } from './openstack.ts';
@@ -69,6 +70,7 @@ const GROUPS = {
     plan: planCommand,
     apply: applyCommand,
     status: statusCommand,
+    logs: logsCommand,
     serve: serveCommand,
     verify: verifyCommand,
     maintenance: maintenanceCommand,

@@ -5,6 +5,7 @@ import type { AuditFinding } from '../audit/finding.ts';
 import type { DoctorReport } from '../doctor/diagnose.ts';
 import type { LiveReport } from '../doctor/live/problem.ts';
 import type { Signature } from '../doctor/signature.ts';
+import type { LogsOfHosts } from '../flows/doctor-hosts.ts';
 import { HastackError } from '../model/error.ts';
 import type { Undecided } from '../model/finding.ts';
 import type { LogFile } from '../sources/log-files.ts';
@@ -34,7 +35,7 @@ export const doctorCommand = command<DoctorFlags, string[]>({
   usage: '[--strict] [--format FORMAT] PATH… | SPEC [--hours N] [--lab]',
   description: [
     'Given a spec, runs the live health checks and starts with what is broken now and the command that fixes it.',
-    'It then reads the journal and /var/log of the hosts over SSH.',
+    'It then reads the journal and /var/log of the hosts over SSH; with central logs, also the copy of a host that is down.',
     'Given paths, reads log files, directories (a host’s /var/log, a directory per host) and archives (tar, zip), of any size.',
     'Also what was pasted into a text file: the output of a command, some lines of a log, a whole question.',
     'In 50 lines or fewer without an incident, known lines that are otherwise only counted as noise are explained.',
@@ -148,9 +149,9 @@ interface Logs {
   /** Why the live checks did not run. */
   readonly unchecked?: readonly Undecided[];
   readonly open: (skip: Skip) => AsyncIterable<LogFile>;
-  /** How many hosts have answered, once all was read. */
+  /** Of how many hosts there were logs, once all was read. */
   readonly reached?: () => number;
-  /** Those that have not, once all was read. */
+  /** What is missing of the others, once all was read. */
   readonly unread?: readonly Undecided[];
 }
 
@@ -179,17 +180,24 @@ async function hostLogsOf(call: Call<DoctorFlags>, spec: string): Promise<Logs |
   const { liveHealth } = await import('./doctor-live.ts');
   const { input } = prepared;
   const health = await liveHealth(call, input, spec);
-  const asked = input.limit?.length ?? input.cluster.hosts.length;
   const unread: Undecided[] = [];
-  const unreachable = (host: string, error: HastackError) => {
-    unread.push({ rule: 'doctor.input', missing: `the logs of ${host}, which could not be read` });
-    call.world.stderr.write(`not read: ${host}: ${error.message}\n  hint: ${error.hint}\n`);
+  let reached = input.limit?.length ?? input.cluster.hosts.length;
+  const unreachable: LogsOfHosts['unreachable'] = (host, error, copy) => {
+    if (copy === undefined) {
+      reached -= 1;
+      unread.push({ rule: 'doctor.input', missing: `the logs of ${host}, which could not be read` });
+      call.world.stderr.write(`not read: ${host}: ${error.message}\n  hint: ${error.hint}\n`);
+      return;
+    }
+    const ends = new Date(copy.ends).toISOString();
+    unread.push({ rule: 'doctor.input', missing: `the logs of ${host} after ${ends}, where its copy ends` });
+    call.world.stderr.write(`${host}: read from the copy on ${copy.receiver}: ${error.message}\n`);
   };
   const hours = call.flags.hours ?? DEFAULT_HOURS;
   return {
     ...('missing' in health ? { unchecked: [health] } : { health }),
     open: (skip) => doctorHostsFlow(input, { hours, skip, unreachable }),
-    reached: () => asked - unread.length,
+    reached: () => reached,
     unread,
   };
 }

@@ -60,6 +60,8 @@ const AMPHORA = cloudCluster({
   services: { ...cloudCluster().services, etcd: {}, octavia: { hosts: CONTROLLERS, amphora: true } },
 });
 
+const LOGS = sampleCluster({ services: { ...sampleCluster().services, logs: { hosts: CONTROLLERS } } });
+
 const CASES = [
   { name: 'ctl1', host: 'ctl1', folder: '', cluster: identity, wanted: () => true },
   // What a cloud has beyond an identity service, and what its endpoints make of the balancer.
@@ -74,6 +76,7 @@ const CASES = [
   { name: 'cmp1 with telemetry', host: 'cmp1', folder: 'telemetry/', cluster: TELEMETRY, wanted: ofTelemetry },
   { name: 'ctl2 with Octavia', host: 'ctl2', folder: '', cluster: OCTAVIA, wanted: ofOctavia },
   { name: 'ctl1 with amphorae', host: 'ctl1', folder: 'amphora/', cluster: AMPHORA, wanted: ofAmphora },
+  { name: 'ctl1 with central logs', host: 'ctl1', folder: 'logs/', cluster: LOGS, wanted: ofLogs },
   {
     name: 'ctl1 with backups',
     host: 'ctl1',
@@ -85,6 +88,10 @@ const CASES = [
 
 function ofBackups(component: string, path: string): boolean {
   return component.startsWith('backup') && path.startsWith('/etc/') && !path.endsWith('_key');
+}
+
+function ofLogs(component: string, path: string): boolean {
+  return component.startsWith('log') && path.startsWith('/etc/');
 }
 
 function ofAmphora(component: string, path: string): boolean {

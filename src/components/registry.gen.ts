@@ -37,6 +37,8 @@ import instanceHaGate from './instance-ha-gate.ts';
 import iscsiInitiator from './iscsi-initiator.ts';
 import keepalived from './keepalived/component.ts';
 import keystone from './keystone/component.ts';
+import logUpload from './log-upload.ts';
+import logs from './logs/component.ts';
 import mariadb from './mariadb/component.ts';
 import memcached from './memcached.ts';
 import mirrorShare from './mirror-share.ts';
@@ -114,6 +116,8 @@ export const COMPONENTS = [
   iscsiInitiator,
   keepalived,
   keystone,
+  logUpload,
+  logs,
   mariadb,
   memcached,
   mirrorShare,
@@ -192,6 +196,8 @@ export type ComponentId =
   | 'iscsi-initiator'
   | 'keepalived'
   | 'keystone'
+  | 'log-upload'
+  | 'logs'
   | 'mariadb'
   | 'memcached'
   | 'mirror-share'

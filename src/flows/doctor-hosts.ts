@@ -1,6 +1,9 @@
 // `hastack doctor SPEC`: the logs of all hosts, one host after another, so that one log at a time is in memory.
-// A host that does not answer is named; the others are read without it. Changes nothing; no journal, no lock.
+// A host that does not answer is named, and read from its copy if there are central logs. Changes nothing; no journal, no lock.
+import { logReceivers } from '../model/central-logs.ts';
 import { HastackError } from '../model/error.ts';
+import { copiedLogs } from '../phases/copied-logs.ts';
+import type { CopiedLogs } from '../phases/copied-logs.ts';
 import { hostLogs } from '../phases/host-logs.ts';
 import type { RunInput } from '../phases/run.ts';
 import { transportTo } from '../phases/transport.ts';
@@ -11,7 +14,8 @@ import type { Skipped } from '../sources/source-file.ts';
 export interface LogsOfHosts {
   readonly hours: number;
   readonly skip: (skipped: Skipped) => void;
-  readonly unreachable: (host: string, error: HastackError) => void;
+  /** `copy`: what is read in its place. */
+  readonly unreachable: (host: string, error: HastackError, copy?: Omit<CopiedLogs, 'files'>) => void;
 }
 
 export async function* doctorHostsFlow(input: RunInput, request: LogsOfHosts): AsyncGenerator<LogFile> {
@@ -20,6 +24,7 @@ export async function* doctorHostsFlow(input: RunInput, request: LogsOfHosts): A
   yield* fetchLogs(transportTo(input), {
     ...request,
     hosts,
+    receivers: logReceivers(cluster),
     now: clock.now(),
     ...(signal === undefined ? {} : { signal }),
   });
@@ -27,23 +32,38 @@ export async function* doctorHostsFlow(input: RunInput, request: LogsOfHosts): A
 
 export interface HostsRequest extends LogsOfHosts {
   readonly hosts: readonly string[];
+  /** Of central logs. */
+  readonly receivers?: readonly string[];
   /** Milliseconds since 1970. */
   readonly now: number;
   readonly signal?: AbortSignal;
 }
 
 export async function* fetchLogs(transport: Transport, request: HostsRequest): AsyncGenerator<LogFile> {
+  const silent = new Map<string, HastackError>();
   for (const name of request.hosts) {
+    let hasBegun = false;
     try {
       const session = await transport.connect(name, request.signal);
       try {
-        yield* hostLogs(session, request);
+        for await (const file of hostLogs(session, request)) {
+          hasBegun = true;
+          yield file;
+        }
       } finally {
         await session.close();
       }
     } catch (error) {
       if (!(error instanceof HastackError)) throw error;
-      request.unreachable(name, error);
+      // Its copy would repeat what was read.
+      if (hasBegun || request.signal?.aborted === true) request.unreachable(name, error);
+      else silent.set(name, error);
     }
+  }
+  const receivers = (request.receivers ?? []).filter((name) => !silent.has(name));
+  for (const [host, error] of silent) {
+    const copy = await copiedLogs(transport, { ...request, host, receivers });
+    request.unreachable(host, error, copy);
+    yield* copy?.files ?? [];
   }
 }

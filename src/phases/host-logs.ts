@@ -5,6 +5,7 @@
 import { gunzipSync } from 'node:zlib';
 
 import { END, wholeLines } from '../facts/gatherer.ts';
+import { FILES_DIRECTORY } from '../model/central-logs.ts';
 import { HastackError } from '../model/error.ts';
 import type { Script } from '../model/resource.ts';
 import { raw, sh } from '../remote/shell.ts';
@@ -18,7 +19,10 @@ const LONGEST_BYTES = 32 * 1024 * 1024;
 const LONGEST_ANSWER = 7 * 1024 * 1024;
 const SECONDS = 120;
 /** The journal is read from `--since` on: before systemd 254 `--lines` would take the oldest of them. */
-const JOURNAL_SECONDS = 300;
+export const JOURNAL_SECONDS = 300;
+export const JOURNAL_FILE = '/var/log/journal.txt';
+/** Begins a line of a log file that central logs have put into the journal; captures its path. Also for grep -E. */
+export const FILE_LINE = `^[^ ]+ [^ ]+ (${FILES_DIRECTORY}/[^ :]+\\.log)\\[[0-9]+\\]: `;
 
 export interface LogRequest {
   /** Only logs that were written in the last so many hours, and of the journal only these. */
@@ -42,12 +46,12 @@ export async function* hostLogs(session: Session, request: LogRequest): AsyncGen
     session.host,
     (await session.run(listing(request.hours), request.signal)).stdout,
   );
-  const live = { path: '/var/log/journal.txt', modified: request.now, size: 0 };
+  const live = { path: JOURNAL_FILE, modified: request.now, size: 0 };
   for (const listed of [live, ...files.flatMap(listedOf)]) {
     const script = listed === live ? journal(request.hours) : packed(endOf(listed.path), SECONDS);
     const { stdout } = await session.run(script, request.signal);
     const path = `${session.host}${listed.path}`;
-    const text = stdout.length > LONGEST_ANSWER ? undefined : unpacked(stdout);
+    const text = unpacked(stdout);
     if (text === undefined)
       request.skip({ path, why: 'it is too long to be sent: copy it, or ask for fewer hours (--hours)' });
     else {
@@ -77,9 +81,13 @@ function linesOfListing(host: string, output: string): readonly string[] {
   }
 }
 
+/** Without the lines of log files, which are read from the files. */
 function journal(hours: number): Script {
-  const command = sh`journalctl --since ${`-${hours}h`} --no-pager --all --output short-iso-precise`;
-  return packed(command, JOURNAL_SECONDS);
+  return packed(sh`${raw(journalCommand(hours))} | LC_ALL=C grep -a -v -E ${FILE_LINE}`, JOURNAL_SECONDS);
+}
+
+export function journalCommand(hours: number): string {
+  return sh`journalctl --since ${`-${hours}h`} --no-pager --all --output short-iso-precise`;
 }
 
 /** Of a plain file without reading what stands before. */
@@ -88,14 +96,18 @@ function endOf(path: string): string {
 }
 
 /** One byte more than may be sent shows that it was too long. */
-function packed(command: string, timeout: number): Script {
+export function packed(command: string, timeout: number): Script {
   const text = sh`${raw(command)} | tail -c ${LONGEST_BYTES} | gzip -c | base64 | head -c ${LONGEST_ANSWER + 1}`;
   return { timeout, text };
 }
 
 /** Whether more stood before: a file says so by its size, the journal by being as long as allowed. */
 function isCut({ size }: Listed, text: string): boolean {
-  return size > LONGEST_BYTES || (size === 0 && text.length > 0.99 * LONGEST_BYTES);
+  return size > LONGEST_BYTES || (size === 0 && isLongest(text));
+}
+
+export function isLongest(text: string): boolean {
+  return text.length > 0.99 * LONGEST_BYTES;
 }
 
 function listedOf(line: string): readonly Listed[] {
@@ -103,8 +115,8 @@ function listedOf(line: string): readonly Listed[] {
   return path === undefined ? [] : [{ path, modified: Number(seconds) * 1000, size: Number(size) }];
 }
 
-function unpacked(text: string): string | undefined {
-  if (text.trim() === '') return undefined;
+export function unpacked(text: string): string | undefined {
+  if (text.trim() === '' || text.length > LONGEST_ANSWER) return undefined;
   try {
     return gunzipSync(Buffer.from(text, 'base64')).toString('utf8');
   } catch {
@@ -112,6 +124,6 @@ function unpacked(text: string): string | undefined {
   }
 }
 
-async function* once(text: string): AsyncGenerator<string> {
+export async function* once(text: string): AsyncGenerator<string> {
   yield text;
 }

@@ -2,6 +2,7 @@
 import type { DoctorSaid, Happening } from '../console/contract/happened.ts';
 import type { DoctorFinding, DoctorReport } from '../doctor/diagnose.ts';
 import { doctorHostsFlow } from '../flows/doctor-hosts.ts';
+import type { LogsOfHosts } from '../flows/doctor-hosts.ts';
 import type { RunInput } from '../phases/run.ts';
 import type { LogFile } from '../sources/log-files.ts';
 
@@ -54,7 +55,11 @@ export class Doctor {
       import('../sources/hosts-of.ts'),
     ]);
     const intake = new LogIntake({ matcher: new Matcher(SIGNATURES), zoneMinutes: 0 });
-    const request = { hours: HOURS, skip: () => undefined, unreachable: (host: string) => void unread.push(host) };
+    const request: LogsOfHosts = {
+      hours: HOURS,
+      skip: () => undefined,
+      unreachable: (host, _error, copy) => void (copy === undefined && unread.push(host)),
+    };
     for await (const file of doctorHostsFlow(this.#input, request)) await this.#take(intake.begin(file), file);
     const { stories, locations } = intake.end();
     const names = hostsOf([...locations.values()]);

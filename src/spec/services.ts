@@ -12,7 +12,7 @@ const ORDER: readonly ServiceName[] = [
   'base', 'chrony', 'certificates', 'firewall',
   'galera', 'rabbitmq', 'memcached', 'haproxy', 'keepalived', 'keystone', 'pacemaker', 'qdevice', 'mariadb', 'drbd', 'etcd', 'valkey',
   'glance', 'placement', 'nova', 'neutron', 'cinder', 'horizon', 'heat', 'swift', 'ceilometer', 'gnocchi', 'aodh', 'octavia',
-  'ceph', 'radosgw', 'instance-ha', 'exporters', 'monitoring', 'desktops', 'vdi-edge',
+  'ceph', 'radosgw', 'instance-ha', 'exporters', 'monitoring', 'logs', 'desktops', 'vdi-edge',
 ]; // prettier-ignore
 
 export const SERVICE_NAMES: readonly ServiceName[] = [

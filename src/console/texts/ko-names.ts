@@ -62,6 +62,8 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   'neutron-ovn-metadata': 'OVN 메타데이터 에이전트',
   'neutron-dhcp-agent': 'Neutron DHCP 에이전트',
   'neutron-l3-agent': 'Neutron L3 에이전트',
+  logs: '로그 수신기',
+  'log-upload': '로그 업로드',
   monitoring: '모니터링',
   exporters: 'Prometheus 익스포터',
   'mysqld-exporter': 'MariaDB 익스포터',

@@ -21,6 +21,7 @@ const NEEDS: Readonly<Record<string, readonly NetworkUse[]>> = {
   drbd: ['replication'],
   qdevice: ['internal'],
   exporters: ['internal'],
+  logs: ['internal'],
   swift: ['internal'],
   radosgw: ['internal', 'storage'],
   valkey: ['internal'],

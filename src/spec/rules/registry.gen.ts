@@ -5,6 +5,7 @@ import alertsUnheard from './alerts-unheard.ts';
 import amphora from './amphora.ts';
 import backups from './backups.ts';
 import bmcSystem from './bmc-system.ts';
+import centralLogs from './central-logs.ts';
 import cephStorage from './ceph-storage.ts';
 import certificateWithoutKey from './certificate-without-key.ts';
 import cpuModelOverridden from './cpu-model-overridden.ts';
@@ -78,6 +79,7 @@ export const SPEC_RULES = [
   amphora,
   backups,
   bmcSystem,
+  centralLogs,
   cephStorage,
   certificateWithoutKey,
   cpuModelOverridden,
@@ -152,6 +154,7 @@ export type SpecRuleFile =
   | 'amphora'
   | 'backups'
   | 'bmc-system'
+  | 'central-logs'
   | 'ceph-storage'
   | 'certificate-without-key'
   | 'cpu-model-overridden'

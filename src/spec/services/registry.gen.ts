@@ -20,6 +20,7 @@ import horizon from './horizon.ts';
 import instanceHa from './instance-ha.ts';
 import keepalived from './keepalived.ts';
 import keystone from './keystone.ts';
+import logs from './logs.ts';
 import mariadb from './mariadb.ts';
 import memcached from './memcached.ts';
 import monitoring from './monitoring.ts';
@@ -57,6 +58,7 @@ export const SERVICES = {
   'instance-ha': instanceHa,
   keepalived,
   keystone,
+  logs,
   mariadb,
   memcached,
   monitoring,
@@ -95,6 +97,7 @@ export type ServiceName =
   | 'instance-ha'
   | 'keepalived'
   | 'keystone'
+  | 'logs'
   | 'mariadb'
   | 'memcached'
   | 'monitoring'
