@@ -10,6 +10,7 @@ import type { Instance, Instances, Screen } from './contract/instances.ts';
 import type { MaintenancePlan, Waiting } from './contract/maintenance.ts';
 import type { Effect, Now } from './contract/now.ts';
 import type { Proof } from './contract/proof.ts';
+import type { Services } from './contract/services.ts';
 import type { DrillOffer, LastTask, Task } from './contract/task.ts';
 import type { Usage } from './contract/usage.ts';
 import { frame, SCREENS } from './frame.ts';
@@ -26,6 +27,7 @@ import { proofScreen, proofTiles } from './screens/proof.ts';
 import { safeScreen } from './screens/safe.ts';
 import type { Texts } from './texts/en.ts';
 import { serversScreen } from './screens/servers.ts';
+import { servicesSection } from './screens/services.ts';
 import { drillChoice, isUnderWay, repairButton, taskCard } from './screens/task.ts';
 import type { TaskView } from './screens/task.ts';
 import { languageOf, TEXTS } from './texts/languages.ts';
@@ -53,6 +55,7 @@ const page = {
   isAskingEvacuation: false,
   choice: NO_CHOICE,
   hosts: undefined as Hosts | undefined,
+  services: undefined as Services | undefined,
   host: undefined as string | undefined,
   past: undefined as HostPast | undefined,
   plan: undefined as MaintenancePlan | undefined,
@@ -118,7 +121,7 @@ function screen(name: ScreenName, texts: Texts): readonly Child[] {
         mapSection({ chosen, evacuation, texts, choose }),
       ];
     case 'servers':
-      return servers(texts);
+      return [...servers(texts), servicesSection(page.services, texts)];
     case 'instances':
       return instances(texts);
     case 'happened':
@@ -210,6 +213,7 @@ async function refresh(): Promise<void> {
   if (name === 'proof') page.offer ??= await ask<DrillOffer>('drills');
   if (name === 'safe') await askCost();
   if (name === 'happened') page.happened = await ask<Happened>('happened');
+  if (name === 'servers') void attempt('asked', async () => void (page.services = await ask<Services>('services')));
   if (name === 'servers') page.hosts = await ask<Hosts>('hosts');
   if (name === 'instances') page.instances = catalogueOf(await ask<Instances>('instances'));
   // Not awaited: the instances do not depend on Prometheus.

@@ -28,6 +28,7 @@ import { routesOf } from './routes/all.ts';
 import { assetsOf } from './scripts.ts';
 import { startServer } from './server.ts';
 import type { ServerOptions } from './server.ts';
+import { ServiceLooks } from './services.ts';
 import { recentUsage } from './usage.ts';
 import { Tasks } from './tasks.ts';
 import type { Drilling } from './tasks.ts';
@@ -66,6 +67,7 @@ export async function openConsole(options: ConsoleOptions): Promise<Console> {
   const records = new Records(input.stateRoot);
   const live = await lookAt({ input: within, twins, log, failed: (error) => on.failed(error) });
   const uses = new HostUses(within);
+  const services = new ServiceLooks(within);
   const drains = cloud === undefined ? undefined : new Drains(cloud, input.clock, input.cluster);
   const background = new Background(on);
   const work = { input: within, background };
@@ -74,7 +76,7 @@ export async function openConsole(options: ConsoleOptions): Promise<Console> {
   const hosts = new HostsDesk({ input: within, live, uses, cloud, drains, maintenance, replacing });
   const close = async (): Promise<void> => {
     stop.abort(closed());
-    await Promise.all([live.ended, background.ended(), cloud?.close(), uses.close()]);
+    await Promise.all([live.ended, background.ended(), cloud?.close(), uses.close(), services.close()]);
   };
   const desktops = new KeptAnswer(within.clock, async () => desktopUse(within));
   const usage = new KeptAnswer(within.clock, async () => recentUsage(within));
@@ -82,7 +84,7 @@ export async function openConsole(options: ConsoleOptions): Promise<Console> {
   const desks = { hosts, desktops, usage, maintenance, replacing, doctor: new Doctor(within), backups };
   const tasks = new Tasks({ ...work, twins, drilling });
   const now = (): string => new Date(input.clock.now()).toISOString();
-  const routes = routesOf({ ...desks, tasks, live, access, log, records, cloud, drains, now });
+  const routes = routesOf({ ...desks, services, tasks, live, access, log, records, cloud, drains, now });
   const assets = assetsOf({ script, style: `${PAGE_STYLE}${MAP_STYLE}${CONSOLE}` });
   const server = await startServer({
     ...options,

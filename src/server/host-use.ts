@@ -2,17 +2,11 @@
 import type { HostUse } from '../console/contract/hosts.ts';
 import { MARK_DIRECTORY, markName } from '../engine/marks.ts';
 import type { Script } from '../model/resource.ts';
-import { isBeingAsked, watchHosts } from '../phases/host-watch.ts';
-import type { HostWatch } from '../phases/host-watch.ts';
 import type { RunInput } from '../phases/run.ts';
-import { transportTo } from '../phases/transport.ts';
 import { sh } from '../remote/shell.ts';
+import { HostLooks } from './host-looks.ts';
 
 const EVERY_MS = 5000;
-/** Who asks first waits so long at most: some hosts have answered by then. */
-const FIRST_MS = 1000;
-/** After so long without a question nobody looks any more. */
-const FORGOTTEN_MS = 60_000;
 
 /** Each line begins with what it is about. Manuals: proc_loadavg(5), proc_meminfo(5), df(1), systemctl(1). */
 const SCRIPT: Script = {
@@ -56,57 +50,18 @@ export function parseUse(name: string, text: string): HostUse {
   };
 }
 
-export class HostUses {
-  readonly #input: RunInput;
-  #watch: HostWatch<HostUse> | undefined;
-  #asked = 0;
-
+export class HostUses extends HostLooks<HostUse> {
   constructor(input: RunInput) {
-    this.#input = input;
-  }
-
-  /** Hosts come as they answer. */
-  async now(): Promise<ReadonlyMap<string, HostUse>> {
-    const { clock } = this.#input;
-    this.#asked = clock.monotonic();
-    if (this.#watch === undefined) {
-      const watch = this.#begin();
-      this.#watch = watch;
-      while (watch.views().some(isBeingAsked) && clock.monotonic() - this.#asked < FIRST_MS) {
-        // oxlint-disable-next-line no-await-in-loop
-        await clock.sleep(50, this.#input.signal);
-      }
-    }
-    const views = this.#watch?.views() ?? [];
-    return new Map(views.flatMap(({ host, seen }) => (seen === undefined ? [] : [[host, seen] as const])));
-  }
-
-  async close(): Promise<void> {
-    const watch = this.#watch;
-    this.#watch = undefined;
-    await watch?.close();
-  }
-
-  #begin(): HostWatch<HostUse> {
-    const { cluster, clock } = this.#input;
-    void this.#endWhenForgotten();
-    return watchHosts({
-      transport: transportTo(this.#input),
-      clock,
-      hosts: cluster.hosts.map(({ name }) => name),
+    super(input, {
+      hosts: input.cluster.hosts.map(({ name }) => name),
       look: async (session, stop) => parseUse(session.host, (await session.run(SCRIPT, stop)).stdout),
       every: EVERY_MS,
     });
   }
 
-  async #endWhenForgotten(): Promise<void> {
-    const { clock, signal } = this.#input;
-    try {
-      do await clock.sleep(FORGOTTEN_MS, signal);
-      while (clock.monotonic() - this.#asked < FORGOTTEN_MS);
-    } catch {
-      // The console ends: so does this.
-    }
-    await this.close();
+  /** Hosts come as they answer. */
+  async now(): Promise<ReadonlyMap<string, HostUse>> {
+    const views = await this.views();
+    return new Map(views.flatMap(({ host, seen }) => (seen === undefined ? [] : [[host, seen] as const])));
   }
 }

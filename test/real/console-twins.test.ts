@@ -111,6 +111,16 @@ describe.skipIf(TWINS === undefined)('the console before twins', { timeout: 15 *
     await hands.press('ctl1');
   });
 
+  it("shows HAProxy's backends and Ceph's capacity", async () => {
+    await hands.go('servers');
+    await hands.until(`document.querySelectorAll('.haproxy table, .ceph table').length === 2`);
+    await hands.until(`document.querySelector('.haproxy').textContent.includes('ctl1, ctl2, ctl3')`);
+    for (const part of ['haproxy', 'ceph']) await page.click(`.${part} summary`);
+    expect(await page.innerText('.haproxy')).toMatch(/keystone\s+ctl1: up\s*ctl2: up\s*ctl3: up/);
+    expect(await page.innerText('.ceph')).toMatch(/ of [\d.]+ [GT]iB raw.*images/s);
+    await picture('services');
+  });
+
   it('repairs a service that has failed, when the plan was seen', async () => {
     await hands.go('safe');
     await on('ctl3', GIVES_UP);

@@ -131,7 +131,7 @@ function figures({ state, since }: HostNow, known: HostLook | undefined, view: S
 }
 
 /** More than nine tenths is too much of anything. */
-function gauge(share: number, text: string): Element {
+export function gauge(share: number, text: string): Element {
   const width = Math.min(100, Math.max(0, share * 100));
   return h(
     'span',

@@ -1,5 +1,6 @@
 // The console in Korean.
 import { KO_BACKUPS } from './backups.ts';
+import { KO_SERVICES } from './services.ts';
 import { KO_DESKTOPS } from './desktops.ts';
 import { KO_USAGE } from './usage.ts';
 import type { Texts } from './en.ts';
@@ -19,6 +20,7 @@ export const KO: Texts = {
   desktops: KO_DESKTOPS,
   usage: KO_USAGE,
   backups: KO_BACKUPS,
+  services: KO_SERVICES,
   drills: KO_DRILLS,
   evacuation: KO_EVACUATION,
 

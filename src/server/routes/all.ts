@@ -10,6 +10,7 @@ import { cloudRoutes } from './cloud.ts';
 import { maintenanceRoutes } from './maintenance.ts';
 import { recordRoutes } from './records.ts';
 import { replacementRoutes } from './replacement.ts';
+import { servicesRoute } from './services.ts';
 import { stateRoutes } from './state.ts';
 import { taskRoutes } from './tasks.ts';
 import { usageRoute } from './usage.ts';
@@ -19,6 +20,7 @@ export function routesOf(behind: Behind): readonly Route[] {
     ...stateRoutes(behind),
     ...recordRoutes(behind),
     ...cloudRoutes(behind),
+    servicesRoute(behind),
     usageRoute(behind),
     ...backupRoutes(behind),
     ...actRoutes(behind),

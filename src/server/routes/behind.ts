@@ -13,6 +13,7 @@ import type { Live } from '../live.ts';
 import type { Maintenance } from '../maintenance.ts';
 import type { Records } from '../records.ts';
 import type { Replacing } from '../replacement.ts';
+import type { ServiceLooks } from '../services.ts';
 import type { Tasks } from '../tasks.ts';
 
 export interface Behind {
@@ -24,6 +25,7 @@ export interface Behind {
   readonly cloud: Cloud | undefined;
   readonly drains: Drains | undefined;
   readonly hosts: HostsDesk;
+  readonly services: ServiceLooks;
   readonly desktops: KeptAnswer<DesktopUse>;
   readonly usage: KeptAnswer<Usage>;
   readonly backups: BackupsDesk;
