@@ -41,7 +41,21 @@ const CTL1: readonly Written[] = [
 ];
 const CTL2: readonly Written[] = [
   [at(3), ...ofFile('nova', 'nova-api'), `REQUEST_ID=${REQUEST}`, `MESSAGE=${API}`],
-  [at(7), ...ofUnit('init.scope', 'systemd'), 'UNIT=nova-api.service', '_PID=1', 'MESSAGE=Stopped'],
+  [
+    at(7),
+    ...ofUnit('init.scope', 'systemd'),
+    'UNIT=nova-api.service',
+    '_PID=1',
+    '_SYSTEMD_CGROUP=/init.scope',
+    'MESSAGE=Stopped',
+  ],
+];
+/** What systemd 257's programs write in normal operation, and while a receiver is down. */
+const OWN_LINES = [
+  'Upload to https://10.10.10.11:19532/upload failed: Failed to connect to 10.10.10.11 port 19532 after 3071 ms: Could not connect to server',
+  'Certificate checking disabled.',
+  '/var/log/journal/remote/remote-10.10.10.11.journal: Journal header limits reached or header out-of-date, rotating',
+  'Vacuuming done, freed 4.1M of archived journals from /var/log/journal/remote.',
 ];
 const CTL3: readonly Written[] = [
   [at(1), ...ofUnit('ssh.service', 'sshd'), 'MESSAGE=first'],
@@ -55,6 +69,13 @@ const transport = journalHosts(root, {
   ctl1: { ctl1: CTL1, ctl2: CTL2, ctl3: CTL3.slice(0, 1) },
   ctl2: { ctl1: CTL1, ctl2: CTL2, ctl3: CTL3 },
   ctl3: { ctl3: CTL3.slice(0, 2) },
+  cmp1: {
+    cmp1: Array.from({ length: 200 }, (_, index): Written => [
+      at(index * 2.5),
+      `SYSLOG_IDENTIFIER=systemd-journal-${index % 4 === 0 ? 'upload' : 'remote'}`,
+      `MESSAGE=${OWN_LINES[index % 4]}`,
+    ]),
+  },
 });
 const central = (hosts: readonly string[]) =>
   sampleCluster({ services: { ...sampleCluster().services, logs: { hosts } } });
@@ -157,6 +178,12 @@ describe('the doctor', () => {
     expect((await read('ctl3')).told).toMatchObject([{ receiver: 'ctl1', ends: at(1) }]);
     transport.cut('ctl1');
     expect((await read('ctl3')).told).toEqual([undefined]);
+  });
+
+  it('makes no incident of the uploaders and receivers themselves', async () => {
+    const { texts, findings } = await read('cmp1');
+    expect(texts.get('cmp1/var/log/journal.txt')).toContain(OWN_LINES[0]);
+    expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
   });
 
   it('does not read the lines of log files in the journal of a live host, where they would count twice', async () => {
