@@ -53,7 +53,7 @@ describe.skipIf(TWINS === undefined)('hastack instance import', { timeout: 60 * 
     if ((await idsOf('port')).length > 0) await cleanUp();
   }, 20 * MINUTES);
 
-  beforeEach(() => void mkdirSync(directory));
+  beforeEach(() => mkdirSync(directory));
 
   afterEach(async () => {
     rmSync(directory, { recursive: true });

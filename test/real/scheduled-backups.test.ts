@@ -316,7 +316,7 @@ async function guestsOfLibvirt(): Promise<string> {
 /** Each volume has one snapshot, and there is nothing else. */
 async function assertNothingStray(): Promise<void> {
   const volumes = (await tenant.json<Rows>('volume list')).map(({ ID }) => `volumes/volume-${ID}`);
-  expect((await leftInCeph()).map((each) => each.split('@')[0]).toSorted()).toEqual(volumes.toSorted());
+  expect((await leftInCeph()).map((each) => each.replace(/@.*/, '')).toSorted()).toEqual(volumes.toSorted());
   expect(await on('srv1', 'rbd trash ls --all volumes; rbd trash ls --all vms')).toBe('');
 }
 
