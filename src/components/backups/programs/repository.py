@@ -62,8 +62,10 @@ class Repository:
         return self.backup(tags, [f"--stdin-filename={name}", "--stdin-from-command", "--", *command], watch=watch)
 
     def backup(self, tags: list[str], words: list[str], **options: Any) -> Json:
-        output = self.restic("backup", "--json", "--quiet", "--retry-lock=30m", f"--host={self.settings.cluster}",
-                             f"--tag={','.join(['hastack', *tags])}", *words, **options)
+        """Without --force restic would load every snapshot to find a parent, and fail if one is damaged."""
+        output = self.restic("backup", "--force", "--json", "--quiet", "--retry-lock=30m",
+                             f"--host={self.settings.cluster}", f"--tag={','.join(['hastack', *tags])}", *words,
+                             **options)
         return dict(json.loads(last_line(output)))
 
     def text(self, snapshot: Json) -> str:
