@@ -140,7 +140,7 @@ describe('the program', () => {
       ['nothing is not a server with its port', 'mail.example.org:587'],
       ['SMTP user', ''],
       ['for backups', 'nas:/backups'],
-      ['is not an absolute path', '\u0015/srv/backups'],
+      ['is not a restic repository', '\u0015/srv/backups'],
       ['first project', ''],
       ['short name', 'attic'],
     ]);
@@ -148,7 +148,9 @@ describe('the program', () => {
     expect(readFileSync(join(root, 'asked.yaml'), 'utf8')).toMatch(
       /^cluster: attic$[^]*public: .*192\.168\.7\.9, name: cloud\.example\.org[^]* two: +\{.*192\.168\.7\.22 /m,
     );
-    expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients', 'spec.alerts-unheard', 'spec.protection-off']);
+    expect(said).toContain('create backups.key');
+    writeFileSync(join(root, 'backups.key'), 'sesame\n', { mode: 0o600 });
+    expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients', 'spec.alerts-unheard']);
   }, 60_000);
 
   it('asks somebody with eight servers what they are for, and for two networks', async () => {

@@ -109,7 +109,7 @@ export const mailUser: Question = {
 };
 
 export const backups: Question = {
-  asks: 'A restic repository outside the cluster, for daily backups?',
+  asks: 'A restic repository outside the cluster, for backups?',
   help: 'rest:https://HOST/NAME, s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH, or a path that the controllers mount. Or none.',
   usual: () => NONE,
   take: (answer) => {
