@@ -29,11 +29,15 @@ def answer(value: object) -> None:
     print(json.dumps(value), flush=True)
 
 
+def take_normal_priority() -> None:
+    with suppress(PermissionError):
+        os.setpriority(os.PRIO_PROCESS, 0, 0)
+
+
 def hold(host: HostSettings, request: Json) -> None:
     """Fixes all disks at one moment, and says how to read them. A backup job lasts until standard input ends."""
     # The guest waits for this process.
-    with suppress(PermissionError):
-        os.setpriority(os.PRIO_PROCESS, 0, 0)
+    take_normal_priority()
     guest = Guest(host, request["instance"])
     found: list[Json] = [{**disk, "layer": f"{request['backup']}.{n}"} for n, disk in enumerate(guest.disks())]
     pools = [*host.disk_pools, host.volume_pool]
@@ -127,6 +131,8 @@ def life(host: HostSettings, request: Json) -> None:
 
 def part(host: HostSettings, request: Json) -> None:
     """Not as an argument, which every user could read."""
+    # At nice 10, rabbitmqctl takes minutes on a busy host.
+    take_normal_priority()
     script = os.memfd_create("script", 0)
     os.write(script, host.parts[request["part"]][request["script"]].encode())
     os.execvp("sh", ["sh", f"/proc/self/fd/{script}"])
