@@ -2,6 +2,8 @@
 // Built by phases/desired.ts from the components; the engine knows no component.
 import type { MemberGroup } from '../model/member-group.ts';
 import type { Resource } from '../model/resource.ts';
+import { UNIT_KIND } from '../model/unit.ts';
+import type { UnitDesired } from '../model/unit.ts';
 
 export type DesiredStep =
   /** `inTurn`: one host after the other, as long as all goes well. */
@@ -43,4 +45,11 @@ export interface DesiredState {
 
 export function memberGroups({ components }: Pick<DesiredState, 'components'>): readonly MemberGroup[] {
   return components.flatMap(({ steps }) => steps.flatMap((step) => (step.on === 'members' ? [step.group] : [])));
+}
+
+/** The units that these components give a host, in any state. */
+export function unitsOn(components: readonly DesiredComponent[], host: string): readonly UnitDesired[] {
+  return components
+    .flatMap(({ steps }) => steps.flatMap((step) => (step.on === 'each' ? (step.resources.get(host) ?? []) : [])))
+    .flatMap(({ kind, desired }) => (kind === UNIT_KIND ? [desired as UnitDesired] : []));
 }

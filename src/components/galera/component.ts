@@ -71,6 +71,11 @@ echo "size $1, $2, $3"; [ "$2" = Primary ] && [ "$3" = Synced ]`,
   ],
   recovery: galeraRecovery,
   backup: galeraBackup,
+  hosted: {
+    noun: 'running Galera member',
+    count: 'timeout 30 mariadb -N -e "SELECT node_name, 1 FROM mysql.wsrep_cluster_members"',
+    fix: (host) => `run \`hastack host remove ${host}\``,
+  },
   failure: galeraFailure,
 });
 

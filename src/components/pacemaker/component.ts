@@ -33,6 +33,7 @@ import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
 import { AUTHKEY, REMOTE_KEY, remoteNodes } from './remotes.ts';
 import { watchdogFencing } from './watchdog.ts';
 import { agentPath, cloneId, unitResource } from './unit-agent.ts';
+import { nodeDeparture } from './departure.ts';
 
 /** Seconds until a cluster that starts has a controller: it waits 20 for members that are on their way. */
 const ELECTION_SECONDS = 120;
@@ -73,6 +74,7 @@ esac`,
     },
     ...fenceMonitorHealth(ctx),
   ],
+  departure: nodeDeparture,
   // A quorum device votes too: simulate/rules/pacemaker.ts.
   failure: ({ cluster }) =>
     hasMirror(cluster) || witnessOf(cluster) !== undefined
