@@ -27,6 +27,8 @@ export interface DesiredComponent {
   /** Ids of components in this list that must be finished before. The list is in a valid order already. */
   readonly after: readonly string[];
   readonly steps: readonly DesiredStep[];
+  /** It takes away what the others have replaced, so it is left out while a host is unreachable or a restart waits. */
+  readonly onlyWhenComplete?: true;
 }
 
 export interface DesiredState {

@@ -61,7 +61,7 @@ function demandOf(deployed: readonly Deployed[], host: string): PackageDemand {
 export function desiredOf(wish: IdentityWish, identity: Identity, limit: readonly string[] | undefined): DesiredState {
   const { cluster, deployed } = wish;
   const fingerprint = desiredHash(desiredState(cluster, deployed, keptIdentity(wish)), resourceKinds);
-  const state = withRetired({ cluster, deployed, identity }, desiredState(cluster, deployed, identity));
+  const state = withRetired({ cluster, deployed, identity }, desiredState(cluster, deployed, identity), limit);
   return limitTo({ ...state, fingerprint }, limit);
 }
 

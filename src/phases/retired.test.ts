@@ -22,7 +22,7 @@ import type { KeystoneDesired } from '../resources/keystone.ts';
 import { resourceKinds } from '../resources/registry.ts';
 import { checkSpec, requireResolved } from '../spec/check.ts';
 import { clusterComponents, desiredState } from './desired.ts';
-import { withRetired } from './retired.ts';
+import { KNOWN_UNITS, withRetired } from './retired.ts';
 
 const states = new Map<Cluster, DesiredState>();
 
@@ -30,17 +30,17 @@ function stateOf(cluster: Cluster): DesiredState {
   return states.get(cluster) ?? (states.set(cluster, render(cluster)).get(cluster) as DesiredState);
 }
 
-function render(cluster: Cluster): DesiredState {
+function render(cluster: Cluster, limit?: readonly string[]): DesiredState {
   const deployed = clusterComponents(cluster, COMPONENTS);
   const identity = fakeIdentity(cluster, deployed);
   return withConfigHashes(
-    withRetired({ cluster, deployed, identity }, desiredState(cluster, deployed, identity)),
+    withRetired({ cluster, deployed, identity }, desiredState(cluster, deployed, identity), limit),
     resourceKinds,
   );
 }
 
-function resourcesOf(cluster: Cluster, host: string): readonly Resource[] {
-  return stateOf(cluster).components.flatMap(({ steps }) =>
+function resourcesOf(cluster: Cluster, host: string, limit?: readonly string[]): readonly Resource[] {
+  return (limit === undefined ? stateOf(cluster) : render(cluster, limit)).components.flatMap(({ steps }) =>
     steps.flatMap((step) =>
       step.on === 'each' ? (step.resources.get(host) ?? []) : step.on === 'one' ? step.resources : [],
     ),
@@ -56,7 +56,7 @@ const without = (...names: readonly string[]): Cluster => ({
 const noHeat = without('heat');
 
 /** A host as `whole` has deployed it, with a systemd of files. */
-function deployedHost(name: string, after: Cluster) {
+function deployedHost(name: string, after: Cluster, limit?: readonly string[]) {
   const host = stubHost({
     '/var/lib/hastack': 'lib',
     '/etc/hastack/tls': 'tls',
@@ -80,7 +80,7 @@ function deployedHost(name: string, after: Cluster) {
 esac`,
   );
   host.stub('virsh', 'cat "$ROOT/domains"');
-  const desired = resourcesOf(after, name).find(({ id }) => id === 'units:retired')?.desired as DelegatedDesired;
+  const desired = resourcesOf(after, name, limit).find(({ id }) => id === 'units:retired')?.desired as DelegatedDesired;
   const read = () => delegatedKind.parse(host.run(delegatedKind.read([desired]).text).stdout.toString(), [desired])[0];
   return {
     ...host,
@@ -163,6 +163,32 @@ describe('on a host', () => {
     ]);
   });
 
+  it('a unit that this release does not deploy is left running, though it has a stamp', () => {
+    const host = deployedHost('ctl1', whole);
+    host.run(`touch /var/lib/hastack/stamps/frr ${host.root}/active/frr`);
+    expect(host.plan()).toMatchObject({ change: undefined, pending: expect.stringMatching(/: frr$/) });
+    expect([host.apply(), host.log()]).toEqual([0, []]);
+  });
+
+  it('nothing is stopped under --limit', () => {
+    const host = deployedHost('ctl1', noHeat, ['ctl1']);
+    expect(host.plan()).toMatchObject({ change: undefined, pending: expect.stringMatching(/--limit.*heat-api/) });
+    expect([host.apply(), host.log()]).toEqual([0, []]);
+  });
+
+  it('a certificate stays unless hastack has stopped its service', () => {
+    const host = deployedHost('ctl1', without('etcd'));
+    host.run(`rm /var/lib/hastack/stamps/etcd ${host.root}/active/etcd`);
+    expect([host.plan().change, host.apply(), host.has('tls/etcd.key')]).toEqual([undefined, 0, true]);
+  });
+
+  it('a unit that is back loses its mark', () => {
+    const host = deployedHost('ctl1', whole);
+    host.run('mkdir /var/lib/hastack/marks; cd /var/lib/hastack/marks; touch retired-etcd retired-aodh-api');
+    expect(host.plan().change).toMatch(/in the spec again: etcd$/);
+    expect([host.apply(), readdirSync(join(host.root, 'lib/marks'))]).toEqual([0, ['retired-aodh-api']]);
+  });
+
   it('a spec that still names a removed host is refused', () => {
     const host = deployedHost('ctl1', whole);
     host.run('touch /var/lib/hastack/removed');
@@ -174,6 +200,7 @@ it('comes after everything else, Pacemaker included', () => {
   const { components } = stateOf({ ...whole, services: { ...whole.services, pacemaker: {} } });
   expect(components.at(-1)).toMatchObject({
     id: 'retired',
+    onlyWhenComplete: true,
     after: expect.arrayContaining(['pacemaker-services', 'haproxy']),
   });
 });
@@ -249,7 +276,7 @@ describe.skipIf(!existsSync('/usr/bin/python3'))('in the catalogue', () => {
   });
 });
 
-it.each(['telemetry', 'amphora', 'desktops', 'swift', 'radosgw', 'three-servers'])(
+it.each(['backups', 'acme', 'telemetry', 'amphora', 'desktops', 'swift', 'radosgw', 'three-servers'])(
   'every service of the %s spec has stamps to be found by',
   (name) => {
     const file = `test/real/specs/${name}.yaml`;
@@ -262,5 +289,31 @@ it.each(['telemetry', 'amphora', 'desktops', 'swift', 'radosgw', 'three-servers'
         (unit) => !/^(corosync|pacemaker|hastack-firewall|ovn-host|ovn-central|ovs|openvswitch|libvirt)/.test(unit),
       ),
     ).toEqual([]);
+    const known = new RegExp(`^(${KNOWN_UNITS.join('|').replaceAll('*', '.*')})(\\.service)?$`);
+    const stamped = hosts.flatMap((host) => unitsOn(components, host)).filter(({ active }) => active);
+    expect(
+      [...new Set(stamped.map((unit) => unit.name))].filter(
+        (unit) => !known.test(unit) && !/^(chrony|systemd-|libvirt)/.test(unit),
+      ),
+    ).toEqual([]);
   },
 );
+
+// Components that are not deployed are asked for their endpoints and certificates, in every plan.
+it.each(readdirSync('examples').filter((name) => name.endsWith('.yaml')))('%s can be planned', (name) => {
+  const file = `examples/${name}`;
+  const cluster = requireResolved(checkSpec(readFileSync(file, 'utf8'), file));
+  const deployed = clusterComponents(cluster, COMPONENTS);
+  const hosts = cluster.hosts.map((host) => host.name);
+  const input = { cluster, deployed, identity: fakeIdentity(cluster, deployed) };
+  const keystone = {
+    id: 'keystone',
+    title: '',
+    after: [],
+    steps: [{ on: 'one', candidates: hosts, resources: [] }],
+  } as const;
+  const [step] = withRetired(input, { hosts, lockHosts: hosts, components: [keystone] }).components[0]?.steps ?? [];
+  const ids = step?.on === 'one' ? step.resources.map(({ id }) => id) : [];
+  expect(ids.length).toBeGreaterThan(0);
+  expect(ids).toEqual([...new Set(ids)]);
+});

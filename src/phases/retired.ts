@@ -1,6 +1,7 @@
 // Adds to the desired state what must no longer be there: units and catalogue entries of services that have left the spec. Pure.
 // The units are stopped after all other components. By then nobody is configured to use them, and Pacemaker has dropped
-// them from its resources, so it sees no failure. A run that fails earlier stops nothing.
+// them from its resources, so it sees no failure. A run that fails earlier, cannot reach a host or has `--limit`
+// stops nothing.
 import { adminAuth } from '../components/oslo/admin.ts';
 import { regionOf } from '../components/oslo/identity.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
@@ -12,17 +13,27 @@ import { keystoneRetiredService } from '../resources/keystone.ts';
 import { clusterContext, contributionsOf } from './context.ts';
 import type { ContextInput, Deployed } from './context.ts';
 
-export function withRetired(input: ContextInput, state: DesiredState): DesiredState {
-  const quorums = quorumUnits(state);
+/** Shell patterns. A stamp alone is not enough: a later release may have written it, for a unit that the cluster needs. */
+export const KNOWN_UNITS: readonly string[] = [
+  ...new Set([
+    'hastack-*',
+    ...COMPONENTS.flatMap(({ units = [] }) => units.map((name) => name.replace(/\.service$/, ''))),
+    ...COMPONENTS.flatMap(({ templates = [] }) => templates.map((name) => `${name}*`)),
+  ]),
+];
+
+export function withRetired(input: ContextInput, state: DesiredState, limit?: readonly string[]): DesiredState {
+  const common = { quorums: quorumUnits(state), known: KNOWN_UNITS, limited: limit !== undefined };
   const resources = state.hosts.map((host) => {
     const wanted = unitsOn(state.components, host).map(({ name }) => name);
-    return [host, [retiredUnits({ host, wanted, quorums, certificates: spareCertificates(input, host) })]] as const;
+    return [host, [retiredUnits({ ...common, host, wanted, certificates: spareCertificates(input, host) })]] as const;
   });
   const last: DesiredComponent = {
     id: 'retired',
     title: 'Services that left the spec',
     after: state.components.map(({ id }) => id),
     steps: [{ on: 'each', resources: new Map(resources) }],
+    onlyWhenComplete: true,
   };
   const components = state.components.map((each) => (each.id === 'keystone' ? withCatalogue(input, each) : each));
   return { ...state, components: [...components, last] };

@@ -1,7 +1,9 @@
 # shellcheck shell=sh disable=SC2154 # retired-units.ts sets the variables
 # Finds and stops units that hastack once started on this host. Written by hastack.
-#   stamps, marks, tls    directories
+#   stamps, marks, held, tls    directories
 #   wanted                units that the spec gives this host, in any state, without `.service`
+#   known                 patterns of the units that hastack deploys; no other one is stopped
+#   limited               not empty: the run has --limit, and changes nothing here
 #   kept                  patterns of units that are never stopped here
 #   certificates          lines of `NAME UNIT...`: certificates that the spec no longer gives this host, and who reads them
 
@@ -30,8 +32,28 @@ has_instances() {
   printf '%s\n' "$domains" | grep -q .
 }
 
+may_stop() { matches "${1%.service}" "$known" && ! matches "${1%.service}" "$kept"; }
+
 retired_units() {
-  for name in $(unwanted_units); do matches "$name" "$kept" || echo "$name"; done
+  for name in $(unwanted_units); do ! may_stop "$name" || echo "$name"; done
+}
+
+# Whether hastack has stopped these for good: one is held, and none has a stamp or runs.
+are_retired() {
+  is_held=false
+  for unit; do
+    [ ! -e "$stamps/$unit" ] && [ ! -e "$stamps/${unit%.service}" ] || return 1
+    [ ! -e "$held/$unit" ] || is_held=true
+  done
+  $is_held && ! systemctl --quiet is-active -- "$@" </dev/null
+}
+
+# Of units that are back. If a mark stayed, apply would start its quorum after a power cut, which is for `recover` to decide.
+stale_marks() {
+  for mark in "$marks"/retired-*; do
+    name=${mark##*/retired-}
+    case " $wanted " in *" ${name%.service} "*) echo "$name" ;; esac
+  done
 }
 
 # Nobody renews them, and one that has expired fails the health check.
@@ -39,7 +61,7 @@ unused_certificates() {
   printf '%s\n' "$certificates" | while read -r name readers; do
     [ -e "$tls/$name.crt" ] || continue
     # shellcheck disable=SC2086 # a list
-    systemctl --quiet is-active -- $readers </dev/null || echo "$name"
+    ! are_retired $readers || echo "$name"
   done
 }
 
@@ -72,20 +94,29 @@ retired_plan() {
     return
   fi
   units=$(retired_units | xargs)
+  if [ -n "$limited" ]; then
+    [ -z "$units" ] || echo "pending no longer in the spec, but only an apply without --limit stops them: $units"
+    return
+  fi
   unused=$(unused_certificates | xargs)
+  back=$(stale_marks | xargs)
   if [ -n "$units" ]; then
     echo "change no longer in the spec: stops $units; their data stays"
   elif [ -n "$unused" ]; then
     echo "change deletes unused certificates: $unused"
+  elif [ -n "$back" ]; then
+    echo "change notes that these are in the spec again: $back"
   fi
   for name in $(unwanted_units); do
     # shellcheck disable=SC2086 # one word
-    if matches "$name" "$kept" && systemctl --quiet is-active -- $name; then echo "$name"; fi
+    if ! may_stop "$name" && systemctl --quiet is-active -- $name; then echo "$name"; fi
   done | xargs -r printf ' %s' | sed 's/^ \(.*\)/pending no longer in the spec, but left running, since data or a quorum may depend on it: \1\n/'
 }
 
 retired_apply() {
+  [ -z "$limited" ] || return 0
   ! has_instances || return 0
+  for name in $(stale_marks); do rm -f -- "$marks/retired-$name"; done
   # shellcheck disable=SC2046 # a list
   set -- $(retired_units)
   [ $# = 0 ] || stop_units "$@"

@@ -1,10 +1,10 @@
-// Stops what hastack once started on a host and the spec no longer gives it. A unit's stamp (model/unit.ts) proves that it is
-// hastack's, also on clouds of earlier releases. Stopped units are held, so that nothing starts them again; `apply` releases
+// Stops what hastack once started on a host and the spec no longer gives it. A unit is hastack's when it has a stamp
+// (model/unit.ts), also from an earlier release, and a component declares it. Stopped units are held, so that nothing starts them again; `apply` releases
 // them when they return to the spec. No data, configuration file or package is removed.
 import program from '#programs/shared/retired-units.sh';
 import { MARK_DIRECTORY } from '../../engine/marks.ts';
 import type { Resource, Script } from '../../model/resource.ts';
-import { STAMP_DIRECTORY } from '../../model/unit.ts';
+import { HELD_DIRECTORY, STAMP_DIRECTORY } from '../../model/unit.ts';
 import { sh } from '../../remote/shell.ts';
 import { delegated } from '../../resources/delegated.ts';
 import type { DelegatedDesired } from '../../resources/delegated.ts';
@@ -15,6 +15,8 @@ import { TLS_DIRECTORY } from '../oslo/sections.ts';
 export const HOST_UNITS: readonly string[] = [
   'chrony',
   'systemd-*',
+  'ssh*',
+  'networking',
   'hastack-firewall',
   'openvswitch-switch',
   'ovs*',
@@ -24,6 +26,7 @@ export const HOST_UNITS: readonly string[] = [
 
 /** Those that running instances, stored data or fencing depend on. Only `host remove` stops them, after it has drained the host. */
 const DATA_UNITS: readonly string[] = [
+  'mariadb',
   'libvirt*',
   'ovn-controller',
   'ovn-host',
@@ -36,6 +39,7 @@ const DATA_UNITS: readonly string[] = [
   'tgt',
   'corosync*',
   'pacemaker*',
+  'sbd*',
   'hastack-fence-monitor',
   'hastack-finish-reboot',
   'hastack-cluster-watch',
@@ -53,14 +57,20 @@ export interface HostUnits {
   readonly wanted: readonly string[];
   /** Units of quorums on other hosts: stopping a former member here could cost them their majority. */
   readonly quorums: readonly string[];
+  /** Patterns of all units that this release deploys anywhere. */
+  readonly known: readonly string[];
+  /** Under `--limit`, Pacemaker and the other hosts go on using the units. */
+  readonly limited: boolean;
   /** Those that the host no longer needs, each with the units that read it. */
   readonly certificates: ReadonlyMap<string, readonly string[]>;
 }
 
-export function retiredUnits({ host, wanted, quorums, certificates }: HostUnits): Resource<DelegatedDesired> {
+export function retiredUnits(units: HostUnits): Resource<DelegatedDesired> {
+  const { host, wanted, quorums, known, limited, certificates } = units;
   const lines = [...certificates].map(([name, readers]) => [name, ...readers].join(' '));
   const prelude = `${PRELUDE}
-${sh`wanted=${wanted.map((name) => name.replace(/\.service$/, '')).join(' ')} kept=${[...HOST_UNITS, ...DATA_UNITS, ...quorums].join(' ')} certificates=${lines.join('\n')}`}`;
+${sh`wanted=${words(wanted)} kept=${words([...HOST_UNITS, ...DATA_UNITS, ...quorums])}
+known=${words(known)} limited=${limited ? 'yes' : ''} certificates=${lines.join('\n')}`}`;
   const reason = '`hastack host remove` has taken this host out of the cluster, but the spec still names it';
   const hint = `Finish \`hastack host remove ${host}\` if it was interrupted, then delete ${host} from the spec. To use the server again, reinstall it.`;
   return delegated('units:retired', {
@@ -71,9 +81,13 @@ ${sh`wanted=${wanted.map((name) => name.replace(/\.service$/, '')).join(' ')} ke
   });
 }
 
+function words(units: readonly string[]): string {
+  return units.map((name) => name.replace(/\.service$/, '')).join(' ');
+}
+
 /** Stops and holds these, whatever they are. */
 export function stopUnits(units: readonly string[]): Script {
   return { text: `set -e\n${PRELUDE}\n${sh`stop_units ${units}`}\n`, timeout: STOP_SECONDS };
 }
 
-const PRELUDE = `${HOLD_FUNCTION}\n${program}\n${sh`stamps=${STAMP_DIRECTORY} marks=${MARK_DIRECTORY} tls=${TLS_DIRECTORY}`}`;
+const PRELUDE = `${HOLD_FUNCTION}\n${program}\n${sh`stamps=${STAMP_DIRECTORY} marks=${MARK_DIRECTORY} held=${HELD_DIRECTORY} tls=${TLS_DIRECTORY}`}`;
