@@ -45,13 +45,21 @@ function decided(id: string, stubs: Readonly<Record<string, string>>): string {
     : `${decision.kind}${'getsOn' in decision ? ', patiently' : ''}: ${decision.reason}`;
 }
 
-it.each(['ceph-osd', 'ceph-mon', 'etcd', 'rabbitmq', 'ovn-central', 'ovn-host', 'cinder', 'heat', 'swift-rings'])(
-  '%s that does not answer is never taken for done',
-  (id) => {
-    const tools = ['ceph', 'etcdctl', 'curl', 'ovn-appctl', 'ovs-vsctl', 'mariadb', 'rings'];
-    expect(decided(id, Object.fromEntries(tools.map((name) => [name, 'exit 1'])))).toMatch(/^refuse/);
-  },
-);
+it.each([
+  'ceph-osd',
+  'ceph-mon',
+  'etcd',
+  'rabbitmq',
+  'ovn-central',
+  'ovn-host',
+  'cinder',
+  'heat',
+  'swift-rings',
+  'backups',
+])('%s that does not answer is never taken for done', (id) => {
+  const tools = ['ceph', 'etcdctl', 'curl', 'ovn-appctl', 'ovs-vsctl', 'mariadb', 'rings', 'systemctl'];
+  expect(decided(id, Object.fromEntries(tools.map((name) => [name, 'exit 1'])))).toMatch(/^refuse/);
+});
 
 function ceph({ weight = 0, state = 'active+clean', needed = false, others = [1000, 1000, 1000] }) {
   const osd = { type: 'osd', status: 'up', reweight: 1, crush_weight: 1, kb_used: 300 };
@@ -83,6 +91,17 @@ it.each([
   [{ state: 'active+clean+scrubbing' }, 'done'],
 ])('Ceph with %o', (state, decision) => {
   expect(decided('ceph-osd', ceph(state))).toMatch(decision);
+});
+
+it.each([
+  ['backups', 'hastack-backups.service', /^wait, patiently: hastack-backups.service is at work on ctl3/],
+  ['backups', 'hastack-backups-restore-0a1b2c3d.service', /^wait, patiently/],
+  ['backups', 'hastack-backups-agent@3.service', /^done/],
+  ['backup-agent', 'hastack-backups-agent@3.service', /^wait, patiently/],
+  ['backup-agent', 'ssh.service', /^done/],
+])('%s while %s runs', (id, unit, decision) => {
+  const systemctl = `for each; do case ${unit} in $each) echo '${unit} loaded active running' ;; esac; done`;
+  expect(decided(id, { systemctl })).toMatch(decision);
 });
 
 const ovn = (leader: string) => ({

@@ -126,6 +126,8 @@ async function remove(removing: Removing, { confirm }: RemoveOptions, around: Su
     await locked(removing, { managerStays: true }, async (held) => {
       if (state !== 'stopping') await stages.drain(held);
       if (state === 'serving') await stages.mark(held);
+      // `recover` may have started its services since the mark was set.
+      if (state === 'stopping') await stages.requireStillEmpty(held);
       await silence.begin(staying.sessions);
       if (state !== 'off') await stages.withdraw(held);
     });

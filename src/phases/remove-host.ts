@@ -64,10 +64,13 @@ export async function requireOthersHealthy({ run, connections: { sessions }, hos
 }
 
 export async function drain(removing: Removing): Promise<void> {
-  const { run, connections, host, desk } = removing;
-  const tell = (what: string): void => run.engine.emit({ event: 'waiting', what: `${host}: ${what}`, seconds: 0 });
-  if (desk !== undefined && connections.sessions.has(host)) await moveInstances(desk, host, tell);
+  const { connections, host, desk } = removing;
+  if (desk !== undefined && connections.sessions.has(host)) await moveInstances(desk, host, teller(removing));
   await doTasks(removing, tasksOf(removing.leavers, 'drain'));
+}
+
+function teller({ run, host }: Removing): (what: string) => void {
+  return (what) => run.engine.emit({ event: 'waiting', what: `${host}: ${what}`, seconds: 0 });
 }
 
 /** The point of no return. A drain can take hours, so everything is checked once more. */
@@ -78,6 +81,17 @@ export async function mark(removing: Removing): Promise<void> {
   await requireNoGuests(host, connections.sessions.get(host), run.engine.signal);
   const text = `set -e\n${writeLineScript(REMOVED_MARK, run.input.cluster.name)}\n${sh`sync -f ${REMOVED_MARK}`}`;
   await runOn(workOf(removing), host, { text, timeout: 60 });
+}
+
+/** Of a host that an earlier run has marked: guests that came since then are moved, or refuse. */
+export async function requireStillEmpty(removing: Removing): Promise<void> {
+  const { run, connections, host, desk } = removing;
+  const check = async (): Promise<void> => requireNoGuests(host, connections.sessions.get(host), run.engine.signal);
+  await check().catch(async (error: unknown) => {
+    if (desk === undefined) throw error;
+    await moveInstances(desk, host, teller(removing));
+    await check();
+  });
 }
 
 /** The load balancers and Pacemaker let go of the host. Pacemaker stops what it runs there, as at a shutdown. */

@@ -79,6 +79,8 @@ export class ShrinkingCloud {
   /** Rows of Cinder's that name a host. */
   volumes = ['shared\tsrv1@rbd#rbd\t4'];
   healthy = true;
+  /** Guests that libvirt runs on the leaving host, whatever Nova says. */
+  domains: string[] = [];
   deployed = false;
 
   readonly leaving = 'srv1';
@@ -181,7 +183,7 @@ export class ShrinkingCloud {
       [/mv -fT .*\/hastack\/removed$/m, () => this.marked.add(host)],
       [/reweight-subtree (\w+) 0/, (name) => Object.assign(this.osds.get(name) ?? {}, { weight: 0 })],
       [/ask osd purge \d+\nask osd crush remove (\w+)/, (name) => this.purge(name)],
-      [/ask mon remove (\w+)/, (name) => this.forget('ceph-mon', name, 'ceph-mon')],
+      [/ask mon rm (\w+)/, (name) => this.forget('ceph-mon', name, 'ceph-mon')],
       [/member remove id-(\w+)/, (name) => this.forget('etcd', name, 'etcd')],
       [/cluster\/kick (\w+) (\w+)/, (schema, name) => this.forget(schema as 'OVN_Northbound', name, 'ovn')],
       [
@@ -224,6 +226,7 @@ export class ShrinkingCloud {
     if (text.includes('END_OF_CHECK_'))
       return Array.from({ length: 99 }, (_, index) => `${index} ${this.healthy ? 0 : 1} said`).join('\n');
     if (text.includes('echo marked')) return this.marked.has(host) ? 'marked\n' : '';
+    if (text.includes('list --uuid --name')) return this.domains.map((name) => `guest ${name}`).join('\n');
     if (text.includes('osd df tree')) return this.ceph();
     if (text.includes('mon dump')) return lines('ceph-mon', (name) => `${name} 1`);
     if (text.includes('member list'))

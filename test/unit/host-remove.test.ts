@@ -153,6 +153,14 @@ describe('a server with every role', () => {
     expect(cloud.did).toEqual(did);
   });
 
+  it('stops nothing under a guest that came after the mark', async () => {
+    const cloud = new ShrinkingCloud();
+    cloud.marked.add('srv1');
+    cloud.domains = ['instance-0007'];
+    expect((await remove(cloud)).error?.message).toMatch(/still runs guests on srv1: instance-0007/);
+    expect([...cloud.stopped]).toEqual([]);
+  });
+
   it('keeps its member of a quorum while another member has failed', async () => {
     const cloud = new ShrinkingCloud();
     const onCall = (): void => void (cloud.stopped.has('srv1 pacemaker') && cloud.stopped.add('srv3 etcd'));

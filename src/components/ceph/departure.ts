@@ -23,7 +23,7 @@ for monitor in json.load(sys.stdin)["mons"]:
 };
 
 export function monitorDeparture(_ctx: ClusterContext, { host, staying: [on] }: Leaving): Departure {
-  const text = `set -e\n${ASK}\n${sh`ask auth rm ${`mgr.${host}`}\nask mon remove ${host}`}`;
+  const text = `set -e\n${ASK}\n${sh`ask auth rm ${`mgr.${host}`}\nask mon rm ${host}`}`;
   const work = asking({
     id: 'ceph-mon',
     on,
