@@ -1,4 +1,4 @@
-# Three controllers with every quorum and every service that keeps records of its hosts, and one host for instances.
+# Three controllers with Keystone, three quorums and scheduled backups.
 cluster: test-grow
 release: epoxy
 networks:
@@ -9,13 +9,13 @@ vips:
   public: { network: management, address: 10.10.1.10 }
   internal: { network: management, address: 10.10.1.20 }
 hosts:
-  ctl1: { roles: [control, network], addresses: { management: 10.10.1.11 } }
-  ctl2: { roles: [control, network], addresses: { management: 10.10.1.12 } }
-  ctl3: { roles: [control, network], addresses: { management: 10.10.1.13 } }
-  cmp1: { roles: [storage, compute], addresses: { management: 10.10.1.21 } }
-services: { ceph: { devices: { empty: true } }, glance: { store: ceph }, etcd: true, horizon: false, heat: true }
-# Fewer health checks and heartbeats, as in three-servers.yaml.
+  ctl1: { roles: [control], addresses: { management: 10.10.1.11 } }
+  ctl2: { roles: [control], addresses: { management: 10.10.1.12 } }
+  ctl3: { roles: [control], addresses: { management: 10.10.1.13 } }
+services: { rabbitmq: true, etcd: true, horizon: false }
+# Nothing serves the repository: only the timers and agents matter.
+backups: { repository: 'rest:http://127.0.0.1:8000/cloud', key: backups.key }
+# Fewer heartbeats, as in three-servers.yaml.
 lab:
   config:
-    haproxy.cfg: { defaults: { default-server: inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2 } }
     etcd.conf: { ETCD_HEARTBEAT_INTERVAL: 500, ETCD_ELECTION_TIMEOUT: 5000 }

@@ -12,4 +12,17 @@ hosts:
   srv1: { roles: [control, network, storage], addresses: { management: 10.10.1.11 } }
   srv2: { roles: [storage, compute], addresses: { management: 10.10.1.12 } }
   srv3: { roles: [storage], addresses: { management: 10.10.1.13 } }
-services: { ceph: { devices: { empty: true } }, glance: { store: ceph }, horizon: false, heat: true }
+# The services of backups.yaml, so both use one image. Nothing serves the repository: only the agents matter.
+services:
+  ceph: { devices: { empty: true } }
+  glance: { store: ceph }
+  horizon: false
+  heat: false
+  monitoring: { hosts: [srv1] }
+backups: { repository: 'rest:http://127.0.0.1:8000/cloud', key: backups.key }
+# A blank instance ignores the power button for a minute.
+config: { nova.conf: { DEFAULT: { shutdown_timeout: 1 } } }
+# Backfill one placement group at a time would take most of the test.
+lab:
+  config:
+    ceph.conf: { osd: { osd_mclock_override_recovery_settings: true, osd_max_backfills: 4 } }
