@@ -42,7 +42,13 @@ function commandLines({ servers, layout, disks }: (typeof SHAPES)[number]): fc.A
     ...(layout === 'drbd-pair' ? [bmcs, ['--quorum-device none', '--quorum-device 10.10.1.13']] : []),
     servers > 2 ? ['', ...bmcs] : [''],
     servers > 1 ? ['', '--data 10.10.10.0/24'] : [''],
-    ['', '--external none', '--external-interface none', '--external 192.168.100.0/24 --external-interface eno1.120'],
+    [
+      '',
+      '--external none',
+      '--external-interface none',
+      '--external-interface eno1',
+      '--external 192.168.100.0/24 --external-interface eno1.120',
+    ],
     ['', MAIL, `${MAIL} --mail-user alerts`],
     ['', '--project none', '--project 2027'],
   ];

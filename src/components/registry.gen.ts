@@ -31,6 +31,7 @@ import haproxy from './haproxy/component.ts';
 import heat from './heat/component.ts';
 import horizon from './horizon/component.ts';
 import horizonOctavia from './horizon-octavia.ts';
+import hostNetwork from './host-network/component.ts';
 import hostWatchdog from './host-watchdog.ts';
 import instanceHa from './instance-ha/component.ts';
 import instanceHaGate from './instance-ha-gate.ts';
@@ -72,6 +73,7 @@ import swiftDisks from './swift-disks.ts';
 import swiftRings from './swift-rings.ts';
 import swiftStorage from './swift-storage.ts';
 import tokenCheck from './token-check.ts';
+import tuned from './tuned.ts';
 import usage from './usage/component.ts';
 import valkey from './valkey/component.ts';
 
@@ -108,6 +110,7 @@ export const COMPONENTS = [
   heat,
   horizon,
   horizonOctavia,
+  hostNetwork,
   hostWatchdog,
   instanceHa,
   instanceHaGate,
@@ -149,6 +152,7 @@ export const COMPONENTS = [
   swiftRings,
   swiftStorage,
   tokenCheck,
+  tuned,
   usage,
   valkey,
 ];
@@ -186,6 +190,7 @@ export type ComponentId =
   | 'heat'
   | 'horizon'
   | 'horizon-octavia'
+  | 'host-network'
   | 'host-watchdog'
   | 'instance-ha'
   | 'instance-ha-gate'
@@ -227,5 +232,6 @@ export type ComponentId =
   | 'swift-rings'
   | 'swift-storage'
   | 'token-check'
+  | 'tuned'
   | 'usage'
   | 'valkey';

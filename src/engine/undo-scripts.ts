@@ -121,6 +121,11 @@ mv -T ${STEPS} ${DIRECTORY}/kept && mkdir ${STEPS} && rm -rf ${DIRECTORY}/kept
 `;
 }
 
+/** For the script of a change: goes to where its `undo` has kept the earlier state. */
+export function enterUndoStep(id: ResourceId): string {
+  return `cd ${STEPS}/*.${quote(encodeURIComponent(id))}`;
+}
+
 /** Keeps nothing. */
 export function waitScript(): string {
   return `[ -n "$(ls ${STEPS})" ] && exit ${WAITS}; exit ${TAKEN_BACK}`;

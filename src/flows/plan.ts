@@ -10,6 +10,7 @@ import { NO_RENEWAL, WHAT_IS_DUE, identityWish, keptIdentity } from '../phases/i
 import { ldapRefusals } from '../phases/ldap-change.ts';
 import { stateElsewhere, stateIsElsewhere } from '../phases/missing-state.ts';
 import { observe } from '../phases/observation.ts';
+import { networkRefusals } from '../phases/network-change.ts';
 import { removedHostRefusals } from '../phases/removed-hosts.ts';
 import type { RunInput } from '../phases/run.ts';
 import { resourceKinds } from '../resources/registry.ts';
@@ -36,7 +37,9 @@ export async function planFlow(input: RunInput): Promise<PlanResult> {
       read,
     );
     const ldap = await ldapRefusals({ cluster, sessions: connections.sessions, ...stop }, read);
-    const planned = { ...read, plan: { ...read.plan, refusals: [...read.plan.refusals, ...removed, ...ldap] } };
+    const network = await networkRefusals({ deployed, sessions: connections.sessions, ...stop }, read);
+    const refusals = [...read.plan.refusals, ...removed, ...ldap, ...network];
+    const planned = { ...read, plan: { ...read.plan, refusals } };
     emit(planReady(planned.plan));
     if (input.limit !== undefined) return planned;
     const work = cloudWorkOf({ input, context: { cluster, deployed, identity } });

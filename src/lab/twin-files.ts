@@ -49,7 +49,7 @@ export function twinFiles(
 export function addBmcRoutes(cluster: Cluster, host: Host, topology: Topology): string {
   const steps = bmcRoutes(cluster, host, topology).flatMap(({ network, destination, gateway }) =>
     topology.nics
-      .filter((nic) => nic.host === host.name && nic.networks.includes(network))
+      .filter((nic) => nic.host === host.name && nic.networks.includes(network) && nic.addresses.length > 0)
       .map(
         (nic) => sh`if ! grep -qxF ${`Destination=${destination}`} ${networkPath(nic)}; then
   ip route replace ${destination} via ${gateway} dev ${nic.interface} proto static onlink
@@ -85,7 +85,7 @@ function networkFiles(host: Host, topology: Topology, routes: readonly Route[]):
         'IPv6AcceptRA=no',
         ...nic.addresses.map((address) => `Address=${address}`),
         ...routes
-          .filter((route) => nic.networks.includes(route.network))
+          .filter((route) => nic.networks.includes(route.network) && nic.addresses.length > 0)
           .flatMap((route) => ['', '[Route]', `Destination=${route.destination}`, `Gateway=${route.gateway}`]),
       ];
       return text(networkPath(nic), `${lines.join('\n')}\n`);

@@ -8,6 +8,7 @@ import type { PlannedCluster } from '../engine/plan.ts';
 import { lockCluster } from './cluster-lock.ts';
 import { requireOwnBmcs } from './fencing.ts';
 import { requireSafeLdapChange } from './ldap-change.ts';
+import { requireDrainedHosts } from './network-change.ts';
 import { requireRemovedHostsEmpty } from './removed-hosts.ts';
 import type { Run } from './run.ts';
 import { copyState } from './state-copy.ts';
@@ -31,6 +32,7 @@ export async function applyPhase(
   if (first.plan.changes.length > 0) {
     await requireRemovedHostsEmpty({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
     await requireSafeLdapChange({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
+    await requireDrainedHosts({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
     await requireWayIn(run, connections.sessions);
     await requireOwnBmcs(run, connections.sessions);
   }

@@ -3,6 +3,7 @@
 // Redundant parts are legs: a host with `power: a+b` is dead when both feeds are; a network behind the switches
 // `switch-data: s1+s2` is cut when both are. Pure.
 import type { Cluster, Host } from '../model/cluster.ts';
+import { bondsOf, uplinkOf } from '../model/host-links.ts';
 
 /** Bit numbers by name; the same on every host. */
 export type BitOf = (name: string) => bigint;
@@ -34,9 +35,15 @@ export function siblingVlans(cluster: Cluster, host: Host, network: string): rea
   );
 }
 
+export function isOnBond(host: Host, network: string): boolean {
+  const link = linkOf(host, network) ?? '';
+  return link.startsWith('bond') || Object.hasOwn(bondsOf(host), link);
+}
+
 /** `bond0` of `bond0.20`. */
-function linkOf({ interfaces }: Host, network: string): string | undefined {
-  return interfaces[network]?.replace(/(?:\.\d+)+$/, '');
+function linkOf(host: Host, network: string): string | undefined {
+  const name = host.interfaces[network];
+  return name === undefined ? undefined : uplinkOf(host, name).replace(/(?:\.\d+)+$/, '');
 }
 
 /** What any of its failures does to a host. All bits of a mask together have the effect; any mask suffices. */

@@ -18,6 +18,7 @@ import existingCeph from './existing-ceph.ts';
 import floatingRange from './floating-range.ts';
 import gatewayOutsideNetwork from './gateway-outside-network.ts';
 import hostAggregates from './host-aggregates.ts';
+import hostLinks from './host-links.ts';
 import hostServiceOff from './host-service-off.ts';
 import hostWithoutRoles from './host-without-roles.ts';
 import identityDriver from './identity-driver.ts';
@@ -91,6 +92,7 @@ export const SPEC_RULES = [
   floatingRange,
   gatewayOutsideNetwork,
   hostAggregates,
+  hostLinks,
   hostServiceOff,
   hostWithoutRoles,
   identityDriver,
@@ -165,6 +167,7 @@ export type SpecRuleFile =
   | 'floating-range'
   | 'gateway-outside-network'
   | 'host-aggregates'
+  | 'host-links'
   | 'host-service-off'
   | 'host-without-roles'
   | 'identity-driver'

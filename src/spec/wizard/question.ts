@@ -25,7 +25,10 @@ export const FLAGS = {
   share: { placeholder: 'ADDRESS', brief: 'DRBD pair: free address for its NFS share' },
   dnsName: { placeholder: 'NAME|none', brief: 'Its name in your DNS; or none' },
   external: { placeholder: 'CIDR|none', brief: 'Network in which people reach the instances; or none' },
-  externalInterface: { placeholder: 'NAME|none', brief: 'Network card for that: one without an address; or none' },
+  externalInterface: {
+    placeholder: 'NAME|none',
+    brief: 'Network card for that: a free one, that of --interface, or none',
+  },
   gateway: { placeholder: 'ADDRESS', brief: 'Address of the router there' },
   floating: { placeholder: 'FIRST-LAST', brief: 'Free addresses there for instances, first to last' },
   mail: { placeholder: 'ADDRESSES|none', brief: 'Mail recipients of alerts, with commas; enables monitoring' },
