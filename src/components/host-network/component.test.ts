@@ -1,11 +1,14 @@
 // From `prepare` in a spec to what hosts, twins and the other components are given.
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
+import { runShell } from '../../../test/support/run-shell.ts';
 import { cutLinks } from '../../lab/fault-state.ts';
 import { topologyOf } from '../../lab/topology.ts';
+import { twinFiles } from '../../lab/twin-files.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import { clusterComponents, desiredState } from '../../phases/desired.ts';
 import { checkSpec, requireCluster } from '../../spec/check.ts';
@@ -65,6 +68,21 @@ describe('a bond that carries everything', () => {
     expect(desired('run:host-network')).toMatch(/"undo":".*main\.py restore/);
   });
 
+  it.each([
+    ['exit 0', 0, 'apply\n'],
+    ['exit 1', 1, 'apply\nrestore\n'],
+    ['kill -9 $$', 1, 'apply\nrestore\n'],
+  ])('is rolled back unless the program succeeds: %s', (end, code, calls) => {
+    const root = mkdtempSync(join(tmpdir(), 'hastack-links-'));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    mkdirSync(join(root, 'steps/1001.run%3Ahost-network'), { recursive: true });
+    writeFileSync(join(root, 'systemctl'), '#!/bin/sh\n', { mode: 0o755 });
+    writeFileSync(join(root, 'python3'), `#!/bin/sh\necho $3\n[ $3 = restore ] || ${end}\n`, { mode: 0o755 });
+    const { script } = JSON.parse(stateOf(BONDS).desired('run:host-network')) as { script: string };
+    const text = `set -e; PATH=${root}:$PATH\n${script.replaceAll('/var/lib/hastack/undo', root)}`;
+    expect(runShell(text)).toMatchObject({ code, stdout: calls });
+  });
+
   it('has tuned only when asked, with the profile for guests on compute hosts', () => {
     expect(stateOf(cloud).desired('unit:tuned')).toBeUndefined();
     const { desired } = stateOf(cloud.replace('  network: true', '$&\n  tuned: true'));
@@ -86,6 +104,15 @@ describe('twins', () => {
     expect([cards, laid]).toEqual([['eno1 10.81.1.11/24', 'eno2'], []]);
     const fault = { kind: 'cut', host: 'srv1', network: 'replication' } as const;
     expect([...cutLinks([{ id: '1', fault }], topology)]).toEqual(['srv1.eno1', 'srv1.eno2']);
+  });
+
+  it('leave the second NIC of a bond down', () => {
+    const { cluster, topology } = nics(BONDS);
+    const identity = { machineId: '', hostKey: { secret: '', public: '' }, authorizedKey: '' };
+    const files = twinFiles(cluster, cluster.hosts[0] ?? expect.unreachable(), { topology, identity, heldUnits: [] });
+    expect(files.map(({ path }) => path).filter((path) => path.endsWith('.network'))).toEqual([
+      '/etc/systemd/network/10-eno1.network',
+    ]);
   });
 
   it('in containers get plain NICs and the real bridge', () => {

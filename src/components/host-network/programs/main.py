@@ -2,8 +2,8 @@
 
 check    reads only. Says on descriptor 3 what differs
 keep     saves the present state in the working directory
-apply    makes the change, and restores that state at once if the links do not come up or neighbours fall silent
-restore  what the undo timer runs if no new SSH connection confirms the change
+apply    makes the change, and fails if the links do not come up or neighbours fall silent
+restore  brings the saved state back: after a failed apply, and when no new SSH connection confirms the change
 """
 import fcntl
 import json
@@ -11,8 +11,10 @@ import os
 import sys
 import time
 from collections.abc import Callable
+from ipaddress import ip_interface
 from typing import Any
 
+import arp
 import files
 import ifupdown
 import links
@@ -27,19 +29,18 @@ LOCK = "/run/hastack-host-network.lock"
 # Exit status of `check`; settings.ts has the first one too.
 ONLY_ADDS, INTERRUPTS = 3, 4
 # All three together end before the undo timer's 50 s.
-LINK_SECONDS, LINK_ATTEMPTS, PEER_SECONDS = 5, 2, 20
+LINK_SECONDS, LINK_ATTEMPTS, PEER_SECONDS = 8, 2, 20
 
 
 class Change:
     def __init__(self, settings: dict[str, Any]) -> None:
-        self.settings = settings
-        self.vips: list[str] = settings["vips"]
+        self.vips: list[str] = settings["vips"] + former_vips(links.read(settings["vips"]))
         self.networks = [peers.Network(**each) for each in settings["networks"]]
         self.declared = links.named(settings["links"])
         self.live = links.read(self.vips)
         self.wanted = without_lost_members(self.declared, self.live)
         self.scope = obstacles.scope_of(self.live, self.wanted)
-        self.texts = networkd.texts(self.declared, self.live)
+        self.texts = networkd.texts(self.declared, self.live) | {arp.FILE: arp.TEXT}
 
     def interruption(self) -> str | None:
         """Why traffic would stop. New VLANs and new members of a bond stop none."""
@@ -62,6 +63,12 @@ class Change:
         return found or ([] if networkd.is_enabled() else ["systemd-networkd is not enabled"])
 
 
+def former_vips(live: Links) -> list[str]:
+    """Keepalived holds a VIP that has left the spec until the run reaches it, with the prefix of a single address."""
+    held = [ip_interface(each) for name in networkd.managed() & set(live) for each in live[name].addresses]
+    return [str(each.ip) for each in held if each.network.num_addresses == 1]
+
+
 def without_lost_members(declared: Links, live: Links) -> Links:
     """A bond that has lost a NIC still works, and must not hold up the rest of a deployment."""
     managed = networkd.managed()
@@ -79,37 +86,37 @@ def check(change: Change) -> int:
     return ONLY_ADDS if interruption is None else INTERRUPTS
 
 
-def apply(change: Change) -> None:
-    snapshot = rollback.load()
+def apply(settings: dict[str, Any]) -> None:
+    # A killed run may have left anything, such as no routes or name servers. Start where it started.
+    rollback.restore()
+    change = Change(settings)
     try:
         obstacles.check_links(change.live, change.wanted)
-        obstacles.check_managers(change.settings["dns"])
-        obstacles.check_switch(change.live, change.settings["switchPorts"])
-        # After a run that was killed, only the snapshot may still have them.
-        kept = [route for route in snapshot["routes"] if route.get("dev") in change.scope] + routes.read(change.scope)
+        obstacles.check_managers(settings["dns"])
+        obstacles.check_switch(change.live, settings["switchPorts"])
+        kept = routes.read(change.scope)
         texts = change.texts | routes.texts(kept, change.wanted)
     except Failed as error:
-        # The run confirms whatever it finds afterwards, also what a killed one has left.
-        if snapshot.get("begun"):
-            rollback.restore(snapshot)
         raise Failed(f"the network was not changed: {error}") from error
-    snapshot |= {"scope": sorted(change.scope.union(snapshot["scope"])), "begun": True}
-    rollback.save(snapshot)
+    snapshot = rollback.load()
+    rollback.save(snapshot | {"scope": sorted(change.scope)})
     try:
         make(change, texts)
         require(PEER_SECONDS, lambda: (
             link_fault(change) or route_fault(kept, change.scope) or peers.lacp_fault(change.wanted)
             or peers.fault(change.networks, snapshot["answered"])))
-    except Exception as error:
-        rollback.restore(snapshot)
-        raise Failed(f"the network change was rolled back: {error}") from error
+    except Failed as error:
+        raise Failed(f"the network change is rolled back: {error}") from error
 
 
 def make(change: Change, texts: files.Texts) -> None:
     if change.interruption() is not None:
         # It would advertise the VIPs on an interface that no longer answers. Its own component starts it again.
         links.succeeds("systemctl", "stop", rollback.KEEPALIVED)
+    arp.set_ignore(arp.OWN_ADDRESSES)
+    # Enabled before ifupdown lets go: at every boot, one of the two configures the links.
     files.write(texts)
+    networkd.enable()
     ifupdown.release(change.scope)
     links.clear(change.wanted, change.scope, change.vips)
     # A second attempt is for a VLAN whose MTU was raised before its parent's.
@@ -151,13 +158,12 @@ def main(action: str) -> int:
     with open(LOCK, "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if action == "restore":
-            rollback.restore(rollback.load())
-            return 0
-        change = Change(json.load(sys.stdin))
-        if action == "keep":
+            rollback.restore()
+        elif action == "keep":
+            change = Change(json.load(sys.stdin))
             rollback.keep(change.scope, change.vips, [peer for each in change.networks for peer in each.peers])
         else:
-            apply(change)
+            apply(json.load(sys.stdin))
     return 0
 
 

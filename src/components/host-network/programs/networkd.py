@@ -97,12 +97,15 @@ def is_active() -> bool:
     return succeeds("systemctl", "--quiet", "is-active", SERVICE)
 
 
+def enable() -> None:
+    if not is_enabled():
+        run("systemctl", "enable", SERVICE)
+
+
 def configure(names: set[str]) -> None:
     """A reload configures a link again only if its file is newer."""
     for name in names & managed():
         Path(path_of(name)).touch()
-    if not is_enabled():
-        run("systemctl", "enable", SERVICE)
     run("systemctl", "reload" if is_active() else "start", SERVICE)
 
 

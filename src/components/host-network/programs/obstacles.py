@@ -38,8 +38,10 @@ def check_links(live: Links, wanted: Links) -> None:
 
 
 def check_managers(has_dns: bool) -> None:
-    if succeeds("systemctl", "--quiet", "is-active", "NetworkManager.service"):
-        raise Failed("NetworkManager runs here. Remove it, or configure the network yourself")
+    # Each would ask for a lease on every new link. ifupdown starts its own dhcpcd, not this service.
+    for manager in ("NetworkManager", "dhcpcd", "connman"):
+        if succeeds("systemctl", "--quiet", "is-active", f"{manager}.service"):
+            raise Failed(f"{manager}.service runs here. Remove it, or configure the network yourself")
     if Path(ifupdown.RESOLVERS).is_symlink() and not has_dns:
         raise Failed("the name servers would be lost, because /etc/resolv.conf is generated. Write dns: in the spec")
 

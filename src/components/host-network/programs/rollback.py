@@ -5,6 +5,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
+import arp
 import files
 import ifupdown
 import links
@@ -22,10 +23,12 @@ ROUNDS = 8
 def keep(scope: set[str], vips: list[str], neighbours: list[str]) -> None:
     """Of all links: a second run may change others before the first was rolled back."""
     live = links.read(vips)
-    paths = [*networkd.own_paths(), *routes.paths(), ifupdown.RESOLVERS]
+    paths = [*networkd.own_paths(), *routes.paths(), ifupdown.RESOLVERS, arp.FILE]
     gateways = [route["gateway"] for route in routes.read(scope) if "gateway" in route]
     snapshot = {
-        "scope": sorted(scope),
+        # The links that may differ from the snapshot: none until a change begins, and none once it is rolled back.
+        "scope": [],
+        "arp": arp.LIVE.read_text(),
         "vips": vips,
         "links": [asdict(link) for link in live.values()],
         "routes": routes.read(set(live)),
@@ -47,8 +50,11 @@ def load() -> Snapshot:
     return snapshot
 
 
-def restore(snapshot: Snapshot) -> None:
+def restore() -> None:
+    snapshot = load()
     scope = set(snapshot["scope"])
+    if not scope:
+        return
     before = {name: link for name, link in links.named(snapshot["links"]).items() if name in scope}
     files.write(dict.fromkeys(networkd.own_paths() + routes.paths()) | snapshot["files"])
     links.clear(before, scope, snapshot["vips"])
@@ -57,8 +63,10 @@ def restore(snapshot: Snapshot) -> None:
     links.clear(before, scope, snapshot["vips"])
     ifupdown.bring_up([name for name in snapshot["raised"] if ifupdown.device(name) in scope])
     settle(snapshot, before)
+    arp.set_ignore(snapshot["arp"])
     if snapshot["keepalived"]:
         succeeds("systemctl", "--no-block", "start", KEEPALIVED)
+    save(snapshot | {"scope": []})
 
 
 def settle(snapshot: Snapshot, before: links.Links) -> None:

@@ -1,11 +1,13 @@
 """The decisions of the host program. test/real/bonds.test.ts runs it against the kernel and systemd-networkd."""
+import contextlib
 import tempfile
 import unittest
-from dataclasses import replace
+from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import arp
 import files
 import ifupdown
 import links
@@ -13,6 +15,7 @@ import main
 import networkd
 import obstacles
 import peers
+import rollback
 import routes
 from links import Failed, Link, Links
 
@@ -111,6 +114,13 @@ class OnHost(unittest.TestCase):
         files.write(networkd.texts(bonded(), bonded()))
         self.assertEqual(links.differences(live, main.without_lost_members(bonded(), live)), {})
 
+    def test_a_vip_that_left_the_spec_is_no_change(self) -> None:
+        live = bonded()
+        live["bond0"].addresses += ["10.1.0.10/32", "fd00::10/128", "192.0.2.5/24"]
+        self.assertEqual(main.former_vips(live), [])
+        files.write(networkd.texts(bonded(), bonded()))
+        self.assertEqual(main.former_vips(live), ["10.1.0.10", "fd00::10"])
+
     def test_what_the_spec_does_not_know_is_refused(self) -> None:
         obstacles.check_links(INSTALLED, bonded())
         obstacles.check_links(INSTALLED | of(Link("eno1.20", "vlan", 1500, ["10.2.0.11/24"], lower="eno1")), bonded())
@@ -173,3 +183,60 @@ class OnHost(unittest.TestCase):
         for network, before, answers, message in cases:
             with mock.patch.object(peers, "answering", return_value=answers):
                 self.assertIn(message, str(peers.fault([network], before)))
+
+
+class Killed(BaseException):
+    pass
+
+
+class CutShort(unittest.TestCase):
+    """Real files and a kernel that needs no change; ifupdown holds eno1 with a DHCP client."""
+
+    def setUp(self) -> None:
+        root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.resolvers, self.arp = root / "resolv.conf", root / "arp_ignore"
+        self.resolvers.write_text("nameserver 10.1.0.1\n")
+        self.arp.write_text("0")
+        self.raised, self.enabled, self.kills = ["eno1=eno1"], False, 1
+        self.settings = {"links": [asdict(INSTALLED["eno1"])], "networks": [], "vips": [], "switchPorts": {}, "dns": 0}
+        self.enterContext(contextlib.chdir(root))
+        self.enterContext(mock.patch.multiple(arp, LIVE=self.arp, FILE=f"{root}/sysctl.conf"))
+        self.enterContext(mock.patch.multiple(
+            networkd, DIRECTORY=root, SETTINGS=f"{root}/networkd.conf", run=self.command,
+            is_enabled=lambda: self.enabled, is_active=lambda: False))
+        self.enterContext(mock.patch.multiple(
+            ifupdown, RESOLVERS=str(self.resolvers), run=self.command, texts=dict, raised=lambda _: list(self.raised),
+            bring_up=self.raised.extend))
+        self.enterContext(mock.patch.object(links, "read", return_value=INSTALLED))
+        self.enterContext(mock.patch.object(routes, "read", return_value=[]))
+        self.enterContext(mock.patch("time.sleep"))
+        for module in (links, obstacles, rollback):
+            self.enterContext(mock.patch.object(module, "succeeds", return_value=False))
+        rollback.keep({"eno1"}, [], [])
+
+    def command(self, *argv: str) -> str:
+        if argv[1] in ("enable", "disable"):
+            self.enabled = argv[1] == "enable"
+        if argv[0] == "ifdown":
+            self.raised.clear()
+            self.resolvers.write_text("")
+            self.kills -= 1
+            if self.kills == 0:
+                raise Killed
+        return ""
+
+    def state(self) -> tuple[str, str, bool, list[str]]:
+        return self.resolvers.read_text(), self.arp.read_text(), self.enabled, self.raised
+
+    def test_a_second_run_keeps_the_name_servers(self) -> None:
+        self.assertRaises(Killed, main.apply, self.settings)
+        self.assertEqual(self.state(), ("", "1", True, []))
+        main.apply(self.settings)
+        self.assertEqual(self.state(), ("nameserver 10.1.0.1\n", "1", True, []))
+
+    def test_the_rollback_runs_once(self) -> None:
+        self.assertRaises(Killed, main.apply, self.settings)
+        rollback.restore()
+        rollback.restore()
+        self.assertEqual(self.state(), ("nameserver 10.1.0.1\n", "0", False, ["eno1=eno1"]))
+        self.assertEqual((networkd.managed(), files.text_of(arp.FILE)), (set(), None))
