@@ -60,12 +60,15 @@ async function expectLinks(host: string): Promise<void> {
     new RegExp(`mtu 1400 .*802.1Q id 20 .*inet 10.81.20.${number}/24`, 's'),
   );
   expect(await on(host, `ip -o address show to 10.81.1.${number} | awk '{ print $2 }'`)).toBe('hostbr0');
-  expect(await on(host, 'ip route show via 10.81.1.254')).toContain('dev hostbr0');
+  // The gateway that ifupdown had, and the lab's route to the BMCs.
+  expect(await on(host, 'ip route show via 10.81.1.254')).toMatch(
+    host === 'srv1' ? /^default dev hostbr0 / : /^198.18.0.0\/24 dev hostbr0 /,
+  );
   expect(await pings(await cloud.lab(), host, host === 'srv2' ? '10.81.20.11' : '10.81.20.12')).toBe(true);
 }
 
 async function reset(host: string): Promise<void> {
-  const bootId = async (): Promise<string> => on(host, 'sync; cat /proc/sys/kernel/random/boot_id');
+  const bootId = async (): Promise<string> => on(host, 'cat /proc/sys/kernel/random/boot_id');
   const before = await bootId();
   await cloud.hastack(`lab power reset ${host} --spec`);
   await soon(`${host} has booted`, async () => {
@@ -85,11 +88,38 @@ async function whileDrained(host: string, work: () => Promise<void>): Promise<vo
 
 const wrongVlan = (text: string): string => text.replace('bond0.20', 'bond0.21');
 
+async function killAtWrongVlan(): Promise<void> {
+  const spec = `${cloud.original}.${process.pid}.yaml`;
+  await writeFile(spec, wrongVlan(await readFile(cloud.original, 'utf8')));
+  onTestFinished(async () => rm(spec));
+  const words = ['apply', '--lab', '--limit', 'srv3', spec];
+  const child = spawn(join(ROOT, 'hastack'), words, { stdio: ['ignore', 'inherit', 'inherit'], detached: true });
+  try {
+    await until('the wrong VLAN is there', 600, async () => {
+      expect(child.exitCode, 'the exit status of apply').toBeNull();
+      return (await on('srv3', 'sleep 1; ls /sys/class/net')).includes('bond0.21');
+    });
+  } finally {
+    if (child.exitCode === null) process.kill(-(child.pid ?? expect.unreachable()), 'SIGKILL');
+  }
+  // The host's program ends with the connection, so only the undo service is left to roll back.
+  await on('srv3', 'flock -w 30 /run/hastack-host-network.lock true');
+  expect(await vlans('srv3')).toBe('bond0.21');
+}
+
+async function expectUndone(): Promise<void> {
+  await until('it is undone', 120, async () => (await on('srv3', 'sleep 1; ls /var/lib/hastack/undo/steps')) === '');
+  expect(await vlans('srv3')).toBe('bond0.20');
+  expect(await on('srv3', 'ls /etc/systemd/network')).not.toContain('bond0.21');
+  await expectLinks('srv3');
+}
+
 const AS_INSTALLED = `apt-get -o Acquire::http::Proxy="$proxy" update >&2
 DEBIAN_FRONTEND=noninteractive apt-get -o Acquire::http::Proxy="$proxy" install -y --no-install-recommends ifupdown >&2
 printf 'auto lo eno1\\niface lo inet loopback\\niface eno1 inet static\\n address 10.81.1.11/24\\n gateway 10.81.1.254\\n' >/etc/network/interfaces
 rm /etc/systemd/network/10-*.network
-systemctl disable systemd-networkd.service`;
+systemctl disable systemd-networkd.service
+sync`;
 
 describe('a bond with a VLAN', { timeout: 60 * MINUTES }, () => {
   it.runIf(TWINS === undefined)('deploy', async () => {
@@ -115,7 +145,7 @@ describe('a bond with a VLAN', { timeout: 60 * MINUTES }, () => {
     await expectSettled();
   });
 
-  // The kernel of a twin cannot see a pulled cable, so the NIC is switched off.
+  // The lab cuts these twins without taking the carrier away (lab/twin.ts), so the NIC is switched off.
   it('goes on when it loses a link', async () => {
     const active = async (): Promise<string> => on('srv2', 'cat /sys/class/net/bond0/bonding/active_slave');
     const lost = await active();
@@ -147,21 +177,20 @@ describe('a bond with a VLAN', { timeout: 60 * MINUTES }, () => {
     await expectSettled();
   });
 
-  it('rolls it back by the undo timer when hastack is killed', async () => {
-    const spec = `${cloud.original}.${process.pid}.yaml`;
-    await writeFile(spec, wrongVlan(await readFile(cloud.original, 'utf8')));
-    onTestFinished(async () => rm(spec));
+  it('rolls a wrong VLAN id back by the undo timer when hastack is killed', async () => {
     await whileDrained('srv3', async () => {
-      const words = ['apply', '--lab', '--limit', 'srv3', spec];
-      const { pid } = spawn(join(ROOT, 'hastack'), words, { stdio: 'ignore', detached: true });
-      try {
-        await until('the wrong VLAN is there', 600, async () => (await vlans('srv3')) === 'bond0.21');
-      } finally {
-        process.kill(-(pid ?? expect.unreachable()), 'SIGKILL');
-      }
-      await until('the timer has run', 90, async () => (await on('srv3', 'ls /var/lib/hastack/undo/steps')) === '');
-      expect(await vlans('srv3')).toBe('bond0.20');
-      await expectLinks('srv3');
+      await killAtWrongVlan();
+      await expectUndone();
+    });
+    await expectSettled();
+  });
+
+  it('rolls a wrong VLAN id back at boot when the power fails too', async () => {
+    await whileDrained('srv3', async () => {
+      await killAtWrongVlan();
+      await reset('srv3');
+      await expectUndone();
+      expect(await on('srv3', 'systemctl show -P ExecMainStartTimestamp hastack-undo.service')).not.toBe('');
     });
     await expectSettled();
   });
