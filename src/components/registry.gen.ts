@@ -67,6 +67,7 @@ import rabbitmqMirrored from './rabbitmq-mirrored.ts';
 import radosgw from './radosgw/component.ts';
 import radosgwPools from './radosgw-pools.ts';
 import resolver from './resolver.ts';
+import sbd from './sbd.ts';
 import swift from './swift/component.ts';
 import swiftDisks from './swift-disks.ts';
 import swiftRings from './swift-rings.ts';
@@ -144,6 +145,7 @@ export const COMPONENTS = [
   radosgw,
   radosgwPools,
   resolver,
+  sbd,
   swift,
   swiftDisks,
   swiftRings,
@@ -222,6 +224,7 @@ export type ComponentId =
   | 'radosgw'
   | 'radosgw-pools'
   | 'resolver'
+  | 'sbd'
   | 'swift'
   | 'swift-disks'
   | 'swift-rings'

@@ -3,6 +3,7 @@
 // Redundant parts are legs: a host with `power: a+b` is dead when both feeds are; a network behind the switches
 // `switch-data: s1+s2` is cut when both are. Pure.
 import type { Cluster, Host } from '../model/cluster.ts';
+import { selfFencingHosts } from '../model/self-fencing.ts';
 
 /** Bit numbers by name; the same on every host. */
 export type BitOf = (name: string) => bigint;
@@ -44,6 +45,7 @@ export interface HostShape {
   readonly dead: readonly bigint[];
   readonly links: Readonly<Record<string, readonly bigint[]>>;
   readonly hasBmc: boolean;
+  readonly fencesItself: boolean;
 }
 
 export interface DomainLeg {
@@ -83,7 +85,7 @@ export function hostShape(cluster: Cluster, host: Host, bit: BitOf): HostShape {
     if (network === undefined) dead.push(mask);
     else for (const name of network === '' ? networks : [network]) links[name]?.push(mask);
   }
-  return { dead, links, hasBmc: host.bmc !== undefined };
+  return { dead, links, hasBmc: host.bmc !== undefined, fencesItself: selfFencingHosts(cluster).includes(host.name) };
 }
 
 /** The legs of every failure domain, over all hosts. */

@@ -51,6 +51,7 @@ import radosgw from './radosgw.ts';
 import reserveRoom from './reserve-room.ts';
 import roleWithoutEffect from './role-without-effect.ts';
 import routerIdCollision from './router-id-collision.ts';
+import selfFencing from './self-fencing.ts';
 import serviceNeeds from './service-needs.ts';
 import serviceWithoutHosts from './service-without-hosts.ts';
 import shareOutsideNetwork from './share-outside-network.ts';
@@ -124,6 +125,7 @@ export const SPEC_RULES = [
   reserveRoom,
   roleWithoutEffect,
   routerIdCollision,
+  selfFencing,
   serviceNeeds,
   serviceWithoutHosts,
   shareOutsideNetwork,
@@ -198,6 +200,7 @@ export type SpecRuleFile =
   | 'reserve-room'
   | 'role-without-effect'
   | 'router-id-collision'
+  | 'self-fencing'
   | 'service-needs'
   | 'service-without-hosts'
   | 'share-outside-network'

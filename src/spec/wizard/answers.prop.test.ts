@@ -54,6 +54,7 @@ const typed: Readonly<Record<Key, fc.Arbitrary<string>>> = {
   bmcAddresses: fc.oneof(range, fc.constantFrom('10.10.1.14-16', '10.10.1.9-10', '10.10.1.11-13', 'none')),
   bmcKind: fc.constantFrom('redfish', 'ipmi', 'ilo'),
   bmcUser: text,
+  watchdog: fc.constantFrom('yes', 'no', 'maybe'),
   nfsImages: text.map((path) => `10.10.1.10:/${path}`),
   nfsVolumes: text.map((path) => `10.10.1.200:/${path}`),
   mail: text.map((name) => `${name}@example.org`),

@@ -21,6 +21,7 @@ export const QUESTIONS: Readonly<Record<Key, Question>> = {
   bmcAddresses: protection.bmcAddresses,
   bmcKind: protection.bmcKind,
   bmcUser: protection.bmcUser,
+  watchdog: protection.watchdog,
   disks: storage.disks,
   nfsImages: storage.nfsImages,
   nfsVolumes: storage.nfsVolumes,

@@ -7,11 +7,12 @@ import { addressText, addressesIn, isThere, ownerOf, quoted } from './addresses.
 import { ENOUGH } from './layouts.ts';
 import { NONE, isNone } from './question.ts';
 import type { Given, Question, Taken } from './question.ts';
-import { chosen, countOf, isPair, namesIn } from './server-questions.ts';
+import { chosen, countOf, isPair, layoutOf, namesIn } from './server-questions.ts';
 
 export const MAIL_PASSWORD_FILE = 'mail.password';
 
 export const hasBmcs = (given: Given): boolean => isThere(given.bmcAddresses);
+export const hasWatchdog = (given: Given): boolean => given.watchdog === 'yes';
 export const hasMail = (given: Given): boolean => isThere(given.mail);
 
 export const bmcAddresses: Question = {
@@ -68,6 +69,21 @@ export const bmcUser: Question = {
   needs: '--bmc-addresses',
   usual: () => 'admin',
   take: (answer) => takeUser(answer, 64),
+};
+
+const WATCHDOG = [
+  { value: 'yes', label: 'Yes', hint: 'each server needs /dev/watchdog; most mainboards have one' },
+  { value: 'no', label: 'No', hint: 'instances stay down until their server returns' },
+];
+
+export const watchdog: Question = {
+  asks: 'Restart the instances of a failed server with watchdog fencing instead?',
+  help: 'A server that loses the others for 40 s resets itself. If their only switch fails, all of them do.',
+  applies: (given) => countOf(given) >= ENOUGH && layoutOf(given) === 'together' && !hasBmcs(given),
+  needs: 'three or more servers with --layout together, and no --bmc-addresses',
+  usual: () => 'no',
+  choices: () => WATCHDOG,
+  take: (answer) => chosen(answer, WATCHDOG),
 };
 
 export const mail: Question = {

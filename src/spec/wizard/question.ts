@@ -17,6 +17,7 @@ export const FLAGS = {
   bmcAddresses: { placeholder: 'ADDRESSES|none', brief: 'BMCs of the servers; enables fencing and instance HA' },
   bmcKind: { placeholder: 'redfish|ipmi', brief: 'BMC protocol; redfish unless given' },
   bmcUser: { placeholder: 'NAME', brief: 'BMC user; admin unless given' },
+  watchdog: { placeholder: 'yes|no', brief: 'Without BMCs: instance HA by watchdog self-fencing' },
   disks: { placeholder: 'empty|ssd|hdd|file|existing|nfs', brief: 'What keeps images and disks of instances' },
   nfsImages: { placeholder: 'HOST:/PATH', brief: 'NFS export for images' },
   nfsVolumes: { placeholder: 'HOST:/PATH', brief: 'NFS export for volumes' },
