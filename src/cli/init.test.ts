@@ -124,6 +124,8 @@ describe('init', () => {
     ['--bmc-addresses 10.10.1.11-13', '10.10.1.11 is the address of srv1'],
     ['--bmc-addresses 10.10.9.1-2', '2 addresses for 3 servers'],
     ['--bmc-addresses 10.10.1.21-23 --floating 10.10.1.20-99', 'the address of a BMC'],
+    ['--servers 2 --watchdog yes', 'it needs three or more servers with --layout together'],
+    ['--bmc-addresses 10.10.9.1-3 --watchdog yes', 'and no --bmc-addresses'],
     ['--disks nfs', '--nfs-images is missing'],
     ['--disks nfs --nfs-images nfs://nas/a', 'is not an NFS export'],
     ['--disks nfs --nfs-images nas:/a --nfs-volumes nas:/a/', 'is the export for images'],
@@ -138,6 +140,14 @@ describe('init', () => {
   ])('refuses %s', async (words, says) => {
     const { code, err, disk } = await hastack('init', ...words.split(' '));
     expect([code, err, disk.size]).toEqual([2, expect.stringContaining(says), 0]);
+  });
+
+  it('offers watchdog fencing without BMCs, and names the hosts that it leaves out', async () => {
+    const three = await hastack('init', '--watchdog', 'yes', '-o', '-');
+    expect(three.out).toMatch(/^ {2}instance-ha: \{ fencing: watchdog \}$/m);
+    expect(three.err).not.toMatch(/Instance HA is off|do not run elsewhere/);
+    const four = await hastack('init', '--servers', '4', '--watchdog', 'yes', '-o', '-');
+    expect(four.err).toContain('Instances of srv4 do not run elsewhere');
   });
 
   it('writes the other shapes as before, and says what it wrote as JSON', async () => {

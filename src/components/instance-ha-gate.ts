@@ -39,7 +39,14 @@ function resources(ctx: HostContext): readonly Resource[] {
   const { name } = ctx.host;
   const isWatched = watchedHosts(ctx.cluster).some((host) => host.name === name) && fenceDevices(ctx).hosts.has(name);
   const fencesItself = selfFencingHosts(ctx.cluster).includes(name);
-  const config = { host: name, watchdog: isWatched, ...(fencesItself ? { fences_itself: true } : {}), evacuating: EVACUATING, released: RELEASED, nova_config: CONF };
+  const config = {
+    host: name,
+    watchdog: isWatched,
+    ...(fencesItself ? { fences_itself: true } : {}),
+    evacuating: EVACUATING,
+    released: RELEASED,
+    nova_config: CONF,
+  };
   return [
     file({ path: '/etc/hastack/instance-ha-gate.json', content: `${JSON.stringify(config, null, 2)}\n` }),
     file({ path: '/usr/local/lib/hastack/nova_session.py', content: novaSession }),

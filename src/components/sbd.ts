@@ -6,12 +6,12 @@ import program from '#programs/pacemaker/sbd-member.sh';
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
-import { selfFencingHosts, usesSelfFencing } from '../model/self-fencing.ts';
+import { WATCHDOG_SECONDS, selfFencingHosts, usesSelfFencing } from '../model/self-fencing.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
 import { runOnce } from '../resources/run.ts';
 import { RESTART_SECONDS, SBD_MEMBER, sbdMember } from './pacemaker/self-fencing.ts';
-import { SBD_DEFAULTS } from './pacemaker/watchdog.ts';
+import { sbdDefaults } from './pacemaker/watchdog.ts';
 
 export default component({
   id: 'sbd',
@@ -42,11 +42,16 @@ export default component({
 function files(ctx: HostContext): readonly Resource[] {
   const { name } = ctx.host;
   const check = sbdMember('check-device', name);
+  const votes = sbdMember('check-votes', ...selfFencingHosts(ctx.cluster));
   return [
     file({ path: SBD_MEMBER, content: program, mode: '0755' }),
     runOnce({ name: 'watchdog-device', unless: check, script: check }),
+    runOnce({ name: 'quorum-stays', unless: votes, script: votes }),
     // sbd looks for its node by the host name. If that changed, it would find none and feed the watchdog for ever.
-    file({ path: '/etc/default/sbd', content: `${SBD_DEFAULTS}SBD_SYNC_RESOURCE_STARTUP=yes\nSBD_OPTS="-n ${name}"\n` }),
+    file({
+      path: '/etc/default/sbd',
+      content: `${sbdDefaults(WATCHDOG_SECONDS)}SBD_SYNC_RESOURCE_STARTUP=yes\nSBD_OPTS="-n ${name}"\n`,
+    }),
     configFile(ctx, {
       path: '/etc/systemd/system/sbd.service.d/hastack.conf',
       format: 'systemd',

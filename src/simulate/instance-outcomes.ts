@@ -39,7 +39,10 @@ export function instanceOutcomes(
     singles.flatMap(({ element, effects }) => (isWholeLoss(effects[survival]) ? element.name : [])),
   );
   const members = serviceHosts(cluster, 'pacemaker');
-  const fenceable = new Set([...selfFencingHosts(cluster), ...cluster.hosts.flatMap(({ name, bmc }) => (bmc === undefined ? [] : name))]);
+  const fenceable = new Set([
+    ...selfFencingHosts(cluster),
+    ...cluster.hosts.flatMap(({ name, bmc }) => (bmc === undefined ? [] : name)),
+  ]);
   const fencingEnabled = members.every((name) => fenceable.has(name));
   const computes = hostsWithRole(cluster, 'compute');
   const freeMemory = new Map(computes.map(({ name }) => [name, Number.POSITIVE_INFINITY]));

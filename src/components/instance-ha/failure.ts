@@ -25,7 +25,7 @@ const FENCED: Term = {
 };
 
 const INSTEAD_OF_WATCHDOGS =
-  'a bmc for every compute host instead of watchdog fencing, which waits a minute and resets every host that loses quorum';
+  'a bmc for every compute host instead of watchdog fencing, which takes a minute and resets every host that loses quorum';
 
 type Evacuations = Readonly<Record<'withoutPower' | 'silent', Interruption>>;
 
@@ -58,7 +58,9 @@ export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly 
       onlyWhenHit: true,
       uses: ['internal'],
       part: 'the instances of the failed hosts',
-      improve: fencesItself ? INSTEAD_OF_WATCHDOGS : 'a bmc for every compute host: an instance is started elsewhere only when its host is known to be off',
+      improve: fencesItself
+        ? INSTEAD_OF_WATCHDOGS
+        : 'a bmc for every compute host: an instance is started elsewhere only when its host is known to be off',
     },
   ];
 }
@@ -85,7 +87,7 @@ function byBmc(cluster: Cluster): Evacuations {
 /** Nobody can tell a host without power from one that is cut off. */
 function byWatchdog(cluster: Cluster): Evacuations {
   const totem = cluster.overrides.all['corosync.conf']?.['totem'];
-  const lost = Number(membershipSeconds(selfFencingHosts(cluster).length, totem).toFixed(2));
+  const lost = Number(membershipSeconds(cluster, totem).toFixed(2));
   const either = evacuated(
     {
       name: 'Corosync declares the silent host lost',

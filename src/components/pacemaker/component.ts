@@ -168,7 +168,9 @@ function properties(ctx: ClusterContext): Readonly<Record<string, string>> {
 /** Once for the cluster, when all of its services run. */
 function told(ctx: ClusterContext, units: readonly ManagedUnit[]): readonly Resource[] {
   const devices = fenceDevices(ctx);
-  const watchdogs = usesSelfFencing(ctx.cluster) ? memberFencing(ctx.cluster) : watchdogFencing(ctx.cluster, devices.hosts);
+  const watchdogs = usesSelfFencing(ctx.cluster)
+    ? memberFencing(ctx.cluster)
+    : watchdogFencing(ctx.cluster, devices.hosts);
   const remotes = remoteNodes(ctx, devices.hosts);
   const mirrored = hasMirror(ctx.cluster)
     ? [mirrorMarkup(ctx), ...mirroredUnits(ctx).map(unitMarkup), addressesFirst(mirroredUnits(ctx))]

@@ -20,7 +20,7 @@ left=$(($1 - $(cut -d. -f1 /proc/uptime) + $(cut -d' ' -f22 /proc/1/stat) / $(ge
 export function lateJoin(ctx: HostContext): readonly Resource[] {
   const totem = ctx.overrides('corosync.conf')['totem'] ?? {};
   const fencing = TOLD_SECONDS + (usesSelfFencing(ctx.cluster) ? SELF_FENCE_SECONDS : 0);
-  const seconds = Math.ceil(membershipSeconds(ctx.members('pacemaker').length, totem)) + fencing;
+  const seconds = Math.ceil(membershipSeconds(ctx.cluster, totem)) + fencing;
   return [
     file({ path: WAIT, content: WAIT_SCRIPT, mode: '0755' }),
     configFile(ctx, {

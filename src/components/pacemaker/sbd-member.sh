@@ -44,6 +44,15 @@ check_device() {
     fail "another program uses $device: unset RuntimeWatchdogSec in /etc/systemd/system.conf, or stop the watchdog daemon"
 }
 
+# New members can join only after the present ones count them, which must not cost these their quorum.
+check_votes() {
+  runs corosync || return 0
+  known=$(corosync-cmapctl nodelist.node. | grep -c '\.nodeid ') || :
+  votes=$(corosync-quorumtool -s | sed -n 's/^Total votes: *//p')
+  [ "$1" -le "$known" ] || [ $((2 * votes)) -gt "$1" ] ||
+    fail "the $votes running controllers are no majority of $1 and would reset: add fewer at a time, with all present ones up"
+}
+
 # Pacemaker first: sbd resets a host whose Pacemaker is gone without a clean shutdown, and SIGTERM disarms the watchdog.
 stop_both() {
   systemctl stop pacemaker
@@ -105,6 +114,7 @@ disable() {
 host=$2
 case $1 in
   check-device) check_device ;;
+  check-votes) check_votes $(($# - 1)) ;;
   is-armed) is_armed ;;
   is-enabled) is_enabled && { ! is_deployed || is_armed || { runs sbd && ! runs pacemaker; }; } ;;
   enable) enable ;;

@@ -26,7 +26,10 @@ export function memberFencing(cluster: Cluster): WatchdogFencing {
       'stonith-watchdog-timeout': `${SELF_FENCE_SECONDS}s`,
       // The deadline of a whole fencing, which must outlast that wait.
       'stonith-timeout': `${2 * SELF_FENCE_SECONDS}s`,
-      // A member that returns during the wait has not reset, and hears that it was fenced. By default only Pacemaker would stop.
+      // Left to sbd, a member could return during the wait as a second DC. The election then stalls until the wait is over,
+      // and sbd resets the healthy members for want of a DC (seen with Pacemaker 3.0.0).
+      'no-quorum-policy': 'fence',
+      // Should one hear of its own fencing all the same, by default only its Pacemaker would stop.
       'fence-reaction': 'panic',
     },
     // Pacemaker fences nobody while it has no resource to manage (3.0, pcmk_scheduler.c), and this may be its only one.

@@ -16,21 +16,22 @@ import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import { watchedHosts } from '../../model/remote-hosts.ts';
-import { WATCHDOG_SECONDS } from '../../model/self-fencing.ts';
 import { pairs } from '../../resources/pacemaker.ts';
 import { staying } from './staying.ts';
 
+const SBD_SECONDS = 30;
 const SILENT_SECONDS = 60;
 export const ASSUMED_OFF_SECONDS = 90;
 
 /** Debian's units of sbd and of Pacemaker's remote daemon both read it. */
-export const SBD_DEFAULTS = `# Written by hastack; local changes are overwritten.
+export const sbdDefaults = (seconds: number): string => `# Written by hastack; local changes are overwritten.
 SBD_PACEMAKER=yes
 SBD_STARTMODE=always
 SBD_WATCHDOG_DEV=/dev/watchdog
-SBD_WATCHDOG_TIMEOUT=${WATCHDOG_SECONDS}
+SBD_WATCHDOG_TIMEOUT=${seconds}
 SBD_TIMEOUT_ACTION=flush,reboot
 `;
+export const SBD_DEFAULTS = sbdDefaults(SBD_SECONDS);
 
 export const WATCH_UNIT = 'hastack-cluster-watch';
 export const WATCH_PATH = '/usr/local/lib/hastack/cluster-watch';

@@ -13,8 +13,8 @@ const HEAL_SECONDS = 360;
 const CUTS_OFF: readonly DrillFaultKind[] = ['host-isolated', 'partition', 'partition-one-way'];
 /** As for any host that boots. */
 const GREEN_SECONDS = 300;
-/** Until watchdog fencing is over. A member that returned sooner would be reset after the drill has ended. */
-const WATCHDOG_HOLD_SECONDS = SELF_FENCE_SECONDS + 30;
+/** Until Corosync has missed the member and its watchdog fencing is over. */
+const WATCHDOG_HOLD_SECONDS = SELF_FENCE_SECONDS + 40;
 
 /** A drill as it goes on this cluster: Pacemaker resets a member that is cut off, whatever the drill is about. */
 export function withFencing(drill: Drill, { services }: Pick<Cluster, 'services'>): Drill {

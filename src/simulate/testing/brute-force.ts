@@ -76,7 +76,8 @@ export function bruteForce(cluster: Cluster, rules: readonly PlacedRule[]): Brut
     const ownFault = (name: string): boolean =>
       failed.has(`host/${host.name}/isolated`) || isLinkCut(host, name, failed);
     const resets = beats.length > 0 && rule.resetByOutage?.includes(host.name) === true;
-    if ((resets || beats.some(ownFault)) && beats.every((name) => isOff(host, name, failed))) kinds.push('host-isolated');
+    if ((resets || beats.some(ownFault)) && beats.every((name) => isOff(host, name, failed)))
+      kinds.push('host-isolated');
     if (used.some((name) => isLinkCut(host, name, failed))) kinds.push('nic-cut');
     if (used.some((name) => failed.has(`network/${name}`))) kinds.push('network-down');
     const data = rule.dataDisk === true && failed.has(`disk/${host.name}/data`);

@@ -28,7 +28,8 @@ function membersWithout({ cluster }: RuleInput): readonly Hit[] {
   const without = cluster.hosts.filter(({ name, bmc }) => bmc === undefined && members.includes(name));
   const impact = 'Pacemaker fences nobody, and no instance of a lost host is started elsewhere: it might run twice.';
   const isConverged = hostsWithRole(cluster, 'compute').some(({ name }) => members.includes(name));
-  const hasChoice = 'instance-ha' in cluster.services && !('drbd' in cluster.services) && members.length >= 3 && isConverged;
+  const hasChoice =
+    'instance-ha' in cluster.services && !('drbd' in cluster.services) && members.length >= 3 && isConverged;
   return hit(
     without.map(({ name }) => name),
     {
@@ -56,7 +57,10 @@ function computesWithout({ cluster }: RuleInput): readonly Hit[] {
 
 function hit(
   names: readonly string[],
-  { message, ...rest }: Partial<Pick<Hit, 'severity' | 'impact' | 'remediation'>> & { readonly message: (names: string) => string },
+  {
+    message,
+    ...rest
+  }: Partial<Pick<Hit, 'severity' | 'impact' | 'remediation'>> & { readonly message: (names: string) => string },
 ): readonly Hit[] {
   const [host] = names;
   if (host === undefined) return [];

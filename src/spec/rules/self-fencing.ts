@@ -3,8 +3,8 @@ import { listed } from '../../lib/text.ts';
 import { hostsWithRole } from '../../model/cluster.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import {
-  RESET_SECONDS,
   SELF_FENCE_SECONDS,
+  WATCHDOG_SECONDS,
   membershipSeconds,
   selfFencingHosts,
   usesSelfFencing,
@@ -16,7 +16,7 @@ const KEY = ['services', 'instance-ha', 'fencing'];
 const FEWEST = 3;
 const USE_BMCS = 'remove fencing: watchdog and give every host a bmc';
 /** The two sides of a partition may notice it this many seconds apart. */
-const MARGIN = SELF_FENCE_SECONDS - RESET_SECONDS;
+const MARGIN = SELF_FENCE_SECONDS - WATCHDOG_SECONDS;
 
 export default specRule({
   id: 'spec.self-fencing',
@@ -38,7 +38,8 @@ function refusal(cluster: Cluster): Omit<Hit, 'path'> | undefined {
   if (members < FEWEST) {
     return {
       message: `Watchdog fencing needs ${FEWEST} or more controllers; this cluster has ${members}.`,
-      impact: 'One server cannot tell a failed peer from a cut link: both would reset, or both would run the instances.',
+      impact:
+        'One server cannot tell a failed peer from a cut link: both would reset, or both would run the instances.',
       remediation: `Use ${FEWEST} controllers, or ${USE_BMCS}.`,
     };
   }
@@ -75,7 +76,7 @@ function overrides(cluster: Cluster): readonly Hit[] {
       section,
     ];
     const quorum = Object.keys({ ...all['quorum'], ...own['quorum'] });
-    const seconds = membershipSeconds(members.length, { ...all['totem'], ...own['totem'] });
+    const seconds = membershipSeconds(cluster, { ...all['totem'], ...own['totem'] });
     const votes = {
       path: at('quorum'),
       message: `Watchdog fencing needs a plain majority, which ${listed(quorum)} may change.`,
@@ -120,7 +121,7 @@ function consequence(members: readonly string[]): Hit {
     path: KEY,
     severity: 'info',
     impact,
-    message: `${listed(members)} reset themselves after ${RESET_SECONDS} s without quorum, even if all lose it together.`,
+    message: `${listed(members)} reset themselves when they lose quorum, even if all lose it together.`,
     remediation: 'Nothing, if you accept that. A second network on another switch makes it rare.',
   };
 }

@@ -11,7 +11,10 @@ export default specRule({
   impact: 'When the host and its board die together, its instances stay off until it is back.',
   source: 'Pacemaker Explained, "Cluster Options" (stonith-watchdog-timeout); sbd(8)',
   reads: ['hosts', 'services', 'preset'],
-  check: ({ cluster }) => cluster.hosts.flatMap((host) => (host.watchdog === true && !isRefused(cluster, host) ? [hitOf(cluster, host)] : [])),
+  check: ({ cluster }) =>
+    cluster.hosts.flatMap((host) =>
+      host.watchdog === true && !isRefused(cluster, host) ? [hitOf(cluster, host)] : [],
+    ),
 });
 
 /** By spec.self-fencing. */

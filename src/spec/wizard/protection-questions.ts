@@ -78,7 +78,7 @@ const WATCHDOG = [
 
 export const watchdog: Question = {
   asks: 'Restart the instances of a failed server with watchdog fencing instead?',
-  help: 'A server that loses the others for 40 s resets itself. If their only switch fails, all of them do.',
+  help: 'A server that loses the others for 20 s resets itself. If their only switch fails, all of them do.',
   applies: (given) => countOf(given) >= ENOUGH && layoutOf(given) === 'together' && !hasBmcs(given),
   needs: 'three or more servers with --layout together, and no --bmc-addresses',
   usual: () => 'no',

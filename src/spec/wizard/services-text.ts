@@ -63,7 +63,7 @@ function instanceHa(given: Given): readonly string[] {
     ];
   }
   return [
-    '# restarts the instances of a failed server; needs a `bmc` on every host (docs/guide/instance-ha.md)',
+    '# restarts the instances of a failed server; needs a `bmc` on every host, or watchdogs (docs/guide/instance-ha.md)',
     `${hasBmcs(given) ? '' : '# '}instance-ha: true`,
   ];
 }
