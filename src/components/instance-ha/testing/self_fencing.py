@@ -31,12 +31,14 @@ class SelfFencing(scenarios.Scenario):
         self.destroy("a")
         self.until(self.is_evacuated, 120)
 
+    # The real watcher wakes the agent at the first missed ping; the model's runs only between cycles.
+    @mock.patch("agent.IDLE", 2)
     def test_link_that_flaps_during_the_fencing(self) -> None:
         self.pacemaker.leader, self.a.has_link = "b", False
         self.until(lambda: self.node.awaited)
         self.rejoin()
-        self.until(lambda: self.world.now - self.node.awaited > 43)
-        self.a.has_link = False
+        self.until(lambda: self.world.now - self.node.awaited > 48)
+        self.a.has_link, self.node.fed = False, self.world.now
         self.until(lambda: self.node.history)
         self.assertEqual(self.world.running_on("vm"), "a")
         self.until(self.is_evacuated)
