@@ -9,7 +9,7 @@ import type { Lab } from '../../src/lab/context.ts';
 import { cut, healFaults } from '../../src/lab/faults.ts';
 import { inLab } from '../../src/lab/namespace.ts';
 import { vantageAddress } from '../../src/lab/topology.ts';
-import { MINUTES, say, scratch } from './support/lab-tools.ts';
+import { MINUTES, run, say, scratch } from './support/lab-tools.ts';
 import { Receivers } from './support/receivers.ts';
 import { TWINS, json } from './support/running-twins.ts';
 import { withResidentTenant } from './support/tenant/hooks.ts';
@@ -52,12 +52,14 @@ describe.skipIf(TWINS === undefined)('three servers without BMCs', { timeout: 60
   it('a host is cut off: its instance runs elsewhere, never twice, and a mail arrives', async () => {
     const { id, address, host } = await guest();
     const others = HOSTS.filter((each) => each !== host);
-    const guestBoot = async (): Promise<string> => inGuest(lab, { address, user: 'root' }, `cat ${BOOT_ID_FILE}`, 1);
+    const guestBoot = async (): Promise<string> => inGuest(lab, { address, user: 'root' }, `cat ${BOOT_ID_FILE}`);
     const [before, othersBefore] = [await guestBoot(), await bootIds(others)];
     const began = await cutOff(host);
 
-    await soon('it answers again', async () => expect(await guestBoot()).not.toBe(before), 15 * MINUTES);
+    const [program, ...words] = inLab(lab.names, ['timeout', '2', 'bash', '-c', `exec 3<>/dev/tcp/${address}/22`]);
+    await soon('it answers again', async () => run(program, words), 15 * MINUTES);
     const seconds = (Date.now() - began) / 1000;
+    expect(await guestBoot()).not.toBe(before);
     const reset = await startOf(host, 'cut -d. -f1 /proc/uptime');
     const [target, ...more] = await runningOn(id);
     expect([others.includes(target ?? ''), more]).toEqual([true, []]);

@@ -82,7 +82,7 @@ require_quorum() {
   ! runs pacemaker || has_joined || fail 'Pacemaker has no quorum and is not restarted: bring the other members back first'
 }
 
-enable() {
+turn_on() {
   if ! is_deployed; then
     rm -f "$held/sbd.service"
     switch enable
@@ -101,7 +101,7 @@ enable() {
   await_join
 }
 
-disable() {
+turn_off() {
   require_quorum
   timeout 20 crm_attribute --node "$host" --name $ready --delete >/dev/null 2>&1 || ! runs pacemaker
   stop_both
@@ -117,7 +117,7 @@ case $1 in
   check-votes) check_votes $(($# - 1)) ;;
   is-armed) is_armed ;;
   is-enabled) is_enabled && { ! is_deployed || is_armed || { runs sbd && ! runs pacemaker; }; } ;;
-  enable) enable ;;
+  enable) turn_on ;;
   is-ready) is_ready "$host" ;;
   set-ready)
     is_armed || fail 'Pacemaker does not run with sbd: run hastack apply again'
@@ -130,6 +130,6 @@ case $1 in
         fail "watchdog fencing stays off until sbd runs on $host: bring it back, and run hastack apply again"
     done ;;
   is-needed) is_relied_on "$host" || [ $? != 105 ] ;;
-  disable) disable ;;
+  disable) turn_off ;;
   *) fail "unknown command: $1" ;;
 esac

@@ -79,7 +79,8 @@ class Deployment:
             is_connected = self.pacemaker.nodes[machine.name].is_online and self.pacemaker.has_quorum
             return CompletedProcess(argv, 0 if is_connected else NO_MATCH)
 
-        gate = Gate(machine.name, EVACUATING, is_boot and machine.has_watchdog, self.api, cibadmin, machine.fences_itself)
+        awaits_cluster = is_boot and machine.has_watchdog
+        gate = Gate(machine.name, EVACUATING, awaits_cluster, self.api, cibadmin, machine.fences_itself)
         steps = self.nova.start_compute(machine, lambda: gate.obstacle() if machine.has_link else "no link")
         cleanup = clean_up(self.api, machine.name, RELEASED, lambda: self.restart_compute(machine))
         self.world.spawn(itertools.chain(steps, cleanup), machine)
