@@ -16,6 +16,7 @@ import certificates from './certificates.ts';
 import cinder from './cinder/component.ts';
 import cinderLvm from './cinder-lvm.ts';
 import cinderNfs from './cinder-nfs.ts';
+import databaseClient from './database-client/component.ts';
 import desktopLoad from './desktop-load/component.ts';
 import desktops from './desktops/component.ts';
 import drbd from './drbd/component.ts';
@@ -93,6 +94,7 @@ export const COMPONENTS = [
   cinder,
   cinderLvm,
   cinderNfs,
+  databaseClient,
   desktopLoad,
   desktops,
   drbd,
@@ -171,6 +173,7 @@ export type ComponentId =
   | 'cinder'
   | 'cinder-lvm'
   | 'cinder-nfs'
+  | 'database-client'
   | 'desktop-load'
   | 'desktops'
   | 'drbd'

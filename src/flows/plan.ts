@@ -5,6 +5,7 @@ import { planCluster, planReady } from '../engine/plan.ts';
 import type { PlannedCluster } from '../engine/plan.ts';
 import { cloudWorkOf, lookAtCloud } from '../phases/cloud-objects.ts';
 import type { PlannedCloud } from '../phases/cloud-objects.ts';
+import { databaseMoveRefusals } from '../phases/database-move.ts';
 import { desiredOf } from '../phases/desired.ts';
 import { NO_RENEWAL, WHAT_IS_DUE, identityWish, keptIdentity } from '../phases/identity.ts';
 import { ldapRefusals } from '../phases/ldap-change.ts';
@@ -36,7 +37,8 @@ export async function planFlow(input: RunInput): Promise<PlanResult> {
       read,
     );
     const ldap = await ldapRefusals({ cluster, sessions: connections.sessions, ...stop }, read);
-    const planned = { ...read, plan: { ...read.plan, refusals: [...read.plan.refusals, ...removed, ...ldap] } };
+    const refusals = [...read.plan.refusals, ...removed, ...ldap, ...databaseMoveRefusals(cluster, read)];
+    const planned = { ...read, plan: { ...read.plan, refusals } };
     emit(planReady(planned.plan));
     if (input.limit !== undefined) return planned;
     const work = cloudWorkOf({ input, context: { cluster, deployed, identity } });

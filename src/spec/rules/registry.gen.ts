@@ -35,6 +35,7 @@ import missingInterface from './missing-interface.ts';
 import missingService from './missing-service.ts';
 import missingVip from './missing-vip.ts';
 import networkAgents from './network-agents.ts';
+import networkHosts from './network-hosts.ts';
 import noExternalNetwork from './no-external-network.ts';
 import noFencing from './no-fencing.ts';
 import noRecipients from './no-recipients.ts';
@@ -108,6 +109,7 @@ export const SPEC_RULES = [
   missingService,
   missingVip,
   networkAgents,
+  networkHosts,
   noExternalNetwork,
   noFencing,
   noRecipients,
@@ -182,6 +184,7 @@ export type SpecRuleFile =
   | 'missing-service'
   | 'missing-vip'
   | 'network-agents'
+  | 'network-hosts'
   | 'no-external-network'
   | 'no-fencing'
   | 'no-recipients'
