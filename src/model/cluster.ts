@@ -148,6 +148,8 @@ export interface LabOptions {
   readonly diskMiB?: number;
   /** Hosts whose twins have a kernel of their own, besides those of components that need it. */
   readonly ownKernel?: readonly string[];
+  /** The existing Ceph runs inside the lab. */
+  readonly existingCeph?: boolean;
   /** Options for twins only. */
   readonly overrides?: FileOverrides;
 }

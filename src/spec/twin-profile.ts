@@ -43,6 +43,7 @@ export function layTwinProfile(cluster: Cluster, settings: TwinSettings): Twinne
 /** The lab has no way out. */
 function layCeph({ existingCeph, ...cluster }: Cluster): TwinnedCluster {
   if (existingCeph === undefined) return { cluster, differences: [] };
+  if (cluster.lab?.existingCeph === true) return { cluster: { ...cluster, existingCeph }, differences: [] };
   const { existing: _existing, ...options } = cluster.services['ceph'] ?? {};
   const hosts = hostsWithRole(cluster, 'control').map(({ name }) => name);
   return {
