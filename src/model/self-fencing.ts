@@ -1,5 +1,5 @@
 // Fencing without BMCs (diskless SBD): a member of Pacemaker that has lost quorum resets itself, and the others wait for that.
-// Design: docs/design/0058-members-fence-themselves.md
+// Design: docs/design/0059-members-fence-themselves.md
 // Source: sbd 1.5.2, sbd-pacemaker.c (compute_status); Pacemaker 3.0, common/watchdog.c; corosync.conf(5)
 import { serviceHosts } from './cluster.ts';
 import type { Cluster } from './cluster.ts';

@@ -37,6 +37,7 @@ import missingInterface from './missing-interface.ts';
 import missingService from './missing-service.ts';
 import missingVip from './missing-vip.ts';
 import networkAgents from './network-agents.ts';
+import networkHosts from './network-hosts.ts';
 import noExternalNetwork from './no-external-network.ts';
 import noFencing from './no-fencing.ts';
 import noRecipients from './no-recipients.ts';
@@ -113,6 +114,7 @@ export const SPEC_RULES = [
   missingService,
   missingVip,
   networkAgents,
+  networkHosts,
   noExternalNetwork,
   noFencing,
   noRecipients,
@@ -190,6 +192,7 @@ export type SpecRuleFile =
   | 'missing-service'
   | 'missing-vip'
   | 'network-agents'
+  | 'network-hosts'
   | 'no-external-network'
   | 'no-fencing'
   | 'no-recipients'
