@@ -129,6 +129,7 @@ describe('init', () => {
     ['--bmc-addresses 10.10.1.21-23 --floating 10.10.1.20-99', 'the address of a BMC'],
     ['--servers 2 --watchdog yes', 'it needs three or more servers with --layout together'],
     ['--bmc-addresses 10.10.9.1-3 --watchdog yes', 'and no --bmc-addresses'],
+    ['--mail a@example.org --mail-server m:25 --mail-user a --mail-tls no', 'without --mail-user'],
     ['--disks nfs', '--nfs-images is missing'],
     ['--disks nfs --nfs-images nfs://nas/a', 'is not an NFS export'],
     ['--disks nfs --nfs-images nas:/a --nfs-volumes nas:/a/', 'is the export for images'],
@@ -151,6 +152,22 @@ describe('init', () => {
     expect(three.err).not.toMatch(/Instance HA is off|do not run elsewhere/);
     const four = await hastack('init', '--servers', '4', '--watchdog', 'yes', '-o', '-');
     expect(four.err).toContain('Instances of srv4 do not run elsewhere');
+  });
+
+  it('protects three servers that have one NIC and no BMC', async () => {
+    const flags = '--external-interface eno1 --watchdog yes --mail ops@example.org --mail-server 10.10.1.254:2525';
+    const { out } = await hastack('init', ...`${flags} --mail-tls no -o -`.split(' '));
+    const checked = checkSpec(out, 'cluster.yaml');
+    expect(checked.findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
+    const cluster = requireCluster(checked);
+    expect(cluster.alertReceivers?.mail).toMatchObject({ server: '10.10.1.254:2525', tls: false });
+    expect(cluster.hosts.map(({ bmc, links }) => [bmc, links?.filter(({ kind }) => kind === 'nic').length])).toEqual(
+      Array.from({ length: 3 }, () => [undefined, 1]),
+    );
+    const deployed = clusterComponents(cluster, COMPONENTS);
+    const ids = desiredState(cluster, deployed, fakeIdentity(cluster, deployed)).components.map(({ id }) => id);
+    const order = ['host-network', 'sbd', 'pacemaker', 'instance-ha'];
+    expect(ids.filter((id) => order.includes(id))).toEqual(order);
   });
 
   it('writes the other shapes as before, and says what it wrote as JSON', async () => {

@@ -17,11 +17,13 @@ import { reviewTask } from '../operations/remove/work.ts';
 import { openDesk } from '../phases/cloud-desk.ts';
 import { withClusterLock } from '../phases/cluster-lock.ts';
 import { clusterContext } from '../phases/context.ts';
+import { databaseMoveRefusals } from '../phases/database-move.ts';
 import { clusterComponents, desiredOf } from '../phases/desired.ts';
 import { noteKeepers } from '../phases/give-back.ts';
 import { hostPower } from '../phases/host-power.ts';
 import { HostSilence } from '../phases/host-silence.ts';
 import { NO_RENEWAL, identityWish, keptIdentity } from '../phases/identity.ts';
+import { networkRefusals } from '../phases/network-change.ts';
 import * as stages from '../phases/remove-host.ts';
 import type { Removing } from '../phases/remove-host.ts';
 import { renewIdentity, withRun } from '../phases/run.ts';
@@ -67,9 +69,14 @@ export async function removeHostFlow(input: RunInput, options: RemoveOptions): P
       openDesk: () => openDesk(run),
       power: async () => hostPower(run),
       plan: async (staying) => {
-        const wish = identityWish(smaller, clusterComponents(smaller.cluster, COMPONENTS), NO_RENEWAL);
-        return (await planCluster(run.engine, desiredOf(wish, keptIdentity(wish, run.keeper), undefined), staying))
-          .plan;
+        const deployed = clusterComponents(smaller.cluster, COMPONENTS);
+        const wish = identityWish(smaller, deployed, NO_RENEWAL);
+        const desired = desiredOf(wish, keptIdentity(wish, run.keeper), undefined);
+        const planned = await planCluster(run.engine, desired, staying);
+        // The deployment would raise these only after the host has been stopped.
+        const network = await networkRefusals({ ...run.engine, deployed, sessions: staying.sessions }, planned);
+        const database = databaseMoveRefusals(smaller.cluster, planned);
+        return { ...planned.plan, refusals: [...planned.plan.refusals, ...network, ...database] };
       },
       deploy: async (staying, complete) =>
         deploy(await renewIdentity({ ...run, input: smaller }, NO_RENEWAL), staying, { complete }),

@@ -17,11 +17,16 @@ interface Case {
   readonly status?: number;
   readonly units?: string;
   readonly drained?: string;
+  /** What sbd-member says against a disconnection. */
+  readonly resets?: string;
 }
 
-async function guard({ changed, status = 4, units = 'inactive\nactive\n', drained }: Case): Promise<void> {
+async function guard({ changed, status = 4, units = 'inactive\nactive\n', drained, resets }: Case): Promise<void> {
   const note = drained === undefined ? '' : `/var/lib/hastack/out-of-use/${drained}:2026-01-01T00:00:00Z anna@desk\n`;
-  const run = async ({ text }: Script) => ({ code: 0, stdout: text.includes('is-active') ? units : note });
+  const run = async ({ text }: Script) =>
+    resets !== undefined && text.includes('may-disconnect')
+      ? { code: 1, stdout: '', stderr: resets }
+      : { code: 0, stdout: text.includes('is-active') ? units : note };
   const sessions = new Map(ALL.map((host) => [host, { host, run } as unknown as Session]));
   const reading = new Map([['run:host-network', { known: true, state: { unless: status } }]]);
   const planned = {
@@ -50,5 +55,12 @@ it.each<[string, Case, string]>([
   await expect(guard(each)).rejects.toMatchObject({
     code: 'refused',
     hint: expect.stringContaining(`hastack maintenance ${next}; hastack apply --limit ${next};`),
+  });
+});
+
+it('refuses a drained host whose disconnection would reset a host', async () => {
+  await expect(guard({ changed: ['ctl2'], drained: 'ctl2', resets: 'its Pacemaker runs' })).rejects.toMatchObject({
+    code: 'refused',
+    message: expect.stringMatching(/ctl2 cannot be interrupted now: its Pacemaker runs/),
   });
 });

@@ -1,8 +1,11 @@
 // Refuses a plan that would interrupt the network of a host in service. Such a host must be drained first, and be the only
 // one that changes: its instances would lose their traffic, Pacemaker would fence it, and its Keepalived and firewall
 // follow a renamed interface only later in the run. A host that runs no service yet needs none of this.
+// The note of its maintenance is not enough with watchdog fencing: a reboot or an apply starts Pacemaker again, and its vote counts.
 import { HOSTS_FILE } from '../components/base/hosts-file.ts';
 import { HOST_NETWORK, ONLY_ADDS } from '../components/host-network/settings.ts';
+import { mayDisconnect } from '../components/pacemaker/self-fencing.ts';
+import { lastWords } from '../engine/apply-batch.ts';
 import type { PlannedCluster } from '../engine/plan.ts';
 import { managedHeader } from '../formats/managed-header.ts';
 import { HastackError } from '../model/error.ts';
@@ -39,13 +42,26 @@ export async function networkRefusals(inquiry: Inquiry, planned: PlannedCluster)
   const keepers = planned.desired.lockHosts.flatMap((host) => inquiry.sessions.get(host) ?? []);
   const drained = agreedAbsences(await Promise.all(keepers.map(async (each) => readAbsences(each, inquiry.signal))));
   const undrained = serving.filter((host) => !drained.some((each) => each.host === host));
-  if (undrained.length === 0 && serving.length === 1) return [];
+  const [only, ...more] = serving;
+  if (only !== undefined && more.length + undrained.length === 0) return resetRefusals(inquiry, only);
   const next = serving.find((host) => !undrained.includes(host)) ?? serving[0];
   return [
     {
       group: HOST_NETWORK,
       reason: `the change of interfaces would interrupt the network of hosts in service: ${serving.join(', ')}`,
       hint: `Change one host at a time, in the order of the spec: hastack maintenance ${next}; hastack apply --limit ${next}; hastack maintenance --end ${next}`,
+    },
+  ];
+}
+
+async function resetRefusals({ sessions, signal }: Inquiry, host: string): Promise<Plan['refusals']> {
+  const result = await sessions.get(host)?.run(mayDisconnect(host), signal);
+  if (result?.code === 0) return [];
+  return [
+    {
+      group: HOST_NETWORK,
+      reason: `the network of ${host} cannot be interrupted now: ${result === undefined ? 'it does not answer' : lastWords(result)}`,
+      hint: `With all other controllers up, run hastack maintenance ${host} again, then hastack apply --limit ${host}`,
     },
   ];
 }

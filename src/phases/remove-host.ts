@@ -1,5 +1,6 @@
 // The stages of `host remove` that work on the cluster as it still is. Until the mark is set, the host serves and nothing is
 // lost. From then on `apply` refuses a spec that names it, so that nobody brings it half back. Every stage can be repeated.
+import { mayDisconnect } from '../components/pacemaker/self-fencing.ts';
 import { HOST_UNITS, REMOVED_MARK, stopUnits } from '../components/shared/retired-units.ts';
 import type { Connections } from '../engine/context.ts';
 import { unitsOn } from '../engine/desired.ts';
@@ -133,6 +134,8 @@ async function leaveComponent(removing: Removing, leaver: Leaver): Promise<void>
   const units = unitsOn(own, host).flatMap(({ name }) => (isHostUnit(name) ? [] : [name]));
   if (work.sessions.has(host) && units.length > 0) {
     await requireOtherMembers(removing, leaver);
+    // sbd stops with it.
+    if (units.includes('corosync')) await runOn(work, host, mayDisconnect(host));
     work.emit({ event: 'member-step', host, group: component, does: `stop ${component}` });
     await runOn(work, host, stopUnits(units));
   }

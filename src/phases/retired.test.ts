@@ -61,6 +61,7 @@ function deployedHost(name: string, after: Cluster, limit?: readonly string[]) {
     '/var/lib/hastack': 'lib',
     '/etc/hastack/tls': 'tls',
     '/etc/systemd/system': 'units',
+    '/usr/local/lib/hastack': 'programs',
     '/x/active': 'active',
   });
   onTestFinished(() => host.remove());
@@ -187,6 +188,26 @@ describe('on a host', () => {
     host.run('mkdir /var/lib/hastack/marks; cd /var/lib/hastack/marks; touch retired-etcd retired-aodh-api');
     expect(host.plan().change).toMatch(/in the spec again: etcd$/);
     expect([host.apply(), readdirSync(join(host.root, 'lib/marks'))]).toEqual([0, ['retired-aodh-api']]);
+  });
+
+  it('a former log receiver is stopped, and loses its certificate', () => {
+    const host = deployedHost('ctl1', whole);
+    host.run(
+      `touch /etc/hastack/tls/logs.crt /var/lib/hastack/stamps/hastack-log-receiver ${host.root}/active/hastack-log-receiver`,
+    );
+    expect([host.apply(), host.log(), host.has('tls/logs.crt')]).toEqual([0, ['hastack-log-receiver.service'], false]);
+  });
+
+  it('Pacemaker cannot leave the spec while the host fences itself', () => {
+    const refusals = [
+      whole,
+      { ...whole, services: { ...whole.services, pacemaker: { hosts: ['ctl1', 'ctl2', 'ctl3'] } } },
+    ].map((after) => {
+      const host = deployedHost('ctl1', after);
+      host.run(`touch /usr/local/lib/hastack/sbd-member ${host.root}/active/sbd`);
+      return host.plan().refusal?.hint;
+    });
+    expect(refusals).toEqual([expect.stringContaining('Turn watchdog fencing off first'), undefined]);
   });
 
   it('a spec that still names a removed host is refused', () => {

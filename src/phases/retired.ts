@@ -9,6 +9,7 @@ import { retiredUnits } from '../components/shared/retired-units.ts';
 import { memberGroups, unitsOn } from '../engine/desired.ts';
 import type { DesiredComponent, DesiredState } from '../engine/desired.ts';
 import type { Resource } from '../model/resource.ts';
+import { fullUnitName } from '../model/unit.ts';
 import { keystoneRetiredService } from '../resources/keystone.ts';
 import { clusterContext, contributionsOf } from './context.ts';
 import type { ContextInput, Deployed } from './context.ts';
@@ -51,9 +52,11 @@ function spareCertificates({ cluster, deployed }: ContextInput, host: string): R
   const wanted = new Set(contributionsOf('certificate', cluster, here).map(({ name }) => name));
   const spare = new Map<string, readonly string[]>();
   for (const other of absentFrom(here)) {
-    const { units = [] } = other.component;
-    for (const { name } of units.length === 0 ? [] : contributionsOf('certificate', cluster, [other]))
-      if (!wanted.has(name)) spare.set(name, [...(spare.get(name) ?? []), ...units]);
+    for (const { name, takenUpBy } of contributionsOf('certificate', cluster, [other])) {
+      // A unit that hastack writes itself, as the log receiver's, is not among those of the packages.
+      const units = other.component.units ?? (takenUpBy === undefined ? [] : [fullUnitName(takenUpBy.unit)]);
+      if (units.length > 0 && !wanted.has(name)) spare.set(name, [...(spare.get(name) ?? []), ...units]);
+    }
   }
   return spare;
 }

@@ -82,6 +82,8 @@ export class ShrinkingCloud {
   /** Guests that libvirt runs on the leaving host, whatever Nova says. */
   domains: string[] = [];
   deployed = false;
+  /** What sbd-member says against a disconnection. */
+  resets: string | undefined;
 
   readonly leaving = 'srv1';
 
@@ -105,6 +107,8 @@ export class ShrinkingCloud {
   }
 
   answer(host: string, { text }: Script): CommandResult {
+    if (this.resets !== undefined && text.includes('may-disconnect'))
+      return { code: 1, stdout: '', stderr: this.resets };
     const sections = [...text.matchAll(/^#@ (\S+) (\d+)\n\(\n([\s\S]*?)\n\) <\/dev\/null\nhastack_code=/gm)];
     const stdout =
       sections.length === 0

@@ -168,6 +168,15 @@ describe('a server with every role', () => {
     expect([cloud.violations, cloud.stopped.has('srv1 etcd')]).toEqual([[], false]);
   });
 
+  it('keeps its vote while the others would reset without it', async () => {
+    const cloud = new ShrinkingCloud();
+    cloud.resets = 'the rest would lose quorum';
+    expect((await remove(cloud)).error?.message).toMatch(/srv1: the rest would lose quorum/);
+    expect(cloud.stopped.has('srv1 corosync')).toBe(false);
+    cloud.resets = undefined;
+    expect([(await remove(cloud)).error, cloud.stopped.has('srv1 corosync')]).toEqual([undefined, true]);
+  });
+
   it('is removed when it is off for good and has no instances', async () => {
     const cloud = new ShrinkingCloud();
     cloud.powerOff('srv1');
@@ -243,21 +252,67 @@ describe('nothing is changed', () => {
 });
 
 describe('the spec alone', () => {
-  function leavers(file: string, host: string, edit = (text: string): string => text) {
+  const leavers = (...args: Parameters<typeof departures>) => departures(...args).map(({ component }) => component);
+  const adding =
+    (hosts: Readonly<Record<string, string>>, network: string) =>
+    (text: string): string => {
+      const lines = Object.entries(hosts).map(
+        ([name, roles], index) =>
+          `  ${name}: { roles: [${roles}], addresses: { management: ${network}.${60 + index} } }\n`,
+      );
+      return text.replace('\nhosts:\n', `\nhosts:\n${lines.join('')}`);
+    };
+
+  function departures(file: string, host: string, edit = (text: string): string => text) {
     const text = edit(readFileSync(file, 'utf8'));
     const before = contextOf(clusterOf(text));
     const cluster = clusterOf(withoutHost(text, host).text);
     const shrinking = { host, isOff: false, ctx: clusterContext(before), before: before.deployed, cluster };
-    return leaversOf({ ...shrinking, after: clusterComponents(cluster, COMPONENTS) }).map(({ component }) => component);
+    return leaversOf({ ...shrinking, after: clusterComponents(cluster, COMPONENTS) });
   }
 
   it.each([
     ['examples/three-controllers.yaml', 'ctl3', /Galera would have 2 of the 3 members/],
     ['test/real/specs/three-servers.yaml', 'srv3', /Pacemaker would have 2[^]*Ceph could not keep 3 replicas/],
     ['test/real/specs/small-cloud.yaml', 'srv1', /no host that has Keystone would keep it/],
+    ['test/real/specs/placement.yaml', 'db3', /Galera would have 2 of the 3 members/],
     ['campaigns/pair.yaml', 'srv2', /one of the two disks/],
   ])('%s refuses %s', (file, host, reason) => {
     expect(() => leavers(file, host)).toThrow(reason);
+  });
+
+  const NO_BMC = 'test/real/specs/no-bmc.yaml';
+  const FOURTH = adding({ srv4: 'control' }, '10.10.1');
+
+  it('warns when the controllers that fence themselves have no spare vote meanwhile', () => {
+    const warnings = [FOURTH, adding({ srv4: 'control', srv5: 'control' }, '10.10.1')].map(
+      (edit) => departures(NO_BMC, 'srv4', edit).find(({ component }) => component === 'pacemaker')?.warning,
+    );
+    expect(warnings).toEqual([expect.stringContaining('resets all of them'), undefined]);
+  });
+
+  it('keeps the only log receiver, and lets one of two go', () => {
+    const receivers = (hosts: string) => (text: string) =>
+      FOURTH(text).replace('  etcd: true', `$&\n  logs: { hosts: [${hosts}] }`);
+    expect(leavers(NO_BMC, 'srv4', receivers('srv1, srv4'))).toEqual(expect.arrayContaining(['logs', 'log-upload']));
+    expect(() => leavers(NO_BMC, 'srv4', receivers('srv4'))).toThrow(/Log receiver|hosts/);
+  });
+
+  it('lets a dedicated database host go, and drops the account of a controller on one that stays', () => {
+    const edit = adding(
+      { srv4: 'control', ...Object.fromEntries([1, 2, 3, 4, 5].map((n) => [`db${n}`, 'database'])) },
+      '10.10.1',
+    );
+    expect(leavers(NO_BMC, 'db1', edit)).toContain('galera');
+    const work = departures(NO_BMC, 'srv4', edit).find(({ component }) => component === 'database-client')?.tasks[0]
+      ?.work;
+    const decided = (view: string) => work?.decide([{ host: 'db1', read: true, view }], { without: [], waited: 0 });
+    expect(decided('nova\nhastack_setup_srv4\n')).toMatchObject({
+      steps: [
+        { host: 'db1', script: { text: expect.stringMatching(/DROP USER IF EXISTS .hastack_setup_srv4.@.%.;/) } },
+      ],
+    });
+    expect(decided('hastack_setup_srv41\n')).toMatchObject({ kind: 'nothing-to-do' });
   });
 
   it('lets the only host go that is not a controller, with its agents', () => {

@@ -4,6 +4,7 @@
 import { plural } from '../../lib/text.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import type { Departure, DepartureTask, Leaving } from '../../model/departure.ts';
+import { usesSelfFencing } from '../../model/self-fencing.ts';
 import { sh } from '../../remote/shell.ts';
 import { DONE, asking, next } from '../shared/departure.ts';
 import { nodeReplacement } from './lost-nodes.ts';
@@ -20,7 +21,11 @@ export function nodeDeparture(ctx: ClusterContext, { host, isOff }: Leaving): De
   const confirm = isOff ? nodeReplacement(ctx, host) : undefined;
   const first: readonly DepartureTask[] =
     confirm === undefined ? [] : [{ stage: 'drain', does: 'tell Pacemaker that it is off', work: confirm }];
-  return { tasks: [...first, forgetNode(host, on)] };
+  const tasks = [...first, forgetNode(host, on)];
+  // Corosync expects its vote until the smaller cluster is deployed.
+  const hasSpareVote = 2 * (staying.length - 1) > members.length;
+  if (!usesSelfFencing(ctx.cluster) || !members.includes(host) || hasSpareVote) return { tasks };
+  return { tasks, warning: 'until the removal has finished, the loss of one more controller resets all of them' };
 }
 
 function forgetNode(host: string, on: string): DepartureTask {

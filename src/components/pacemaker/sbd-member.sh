@@ -53,6 +53,17 @@ check_votes() {
     fail "the $votes running controllers are no majority of $1 and would reset: add fewer at a time, with all present ones up"
 }
 
+# Before this member's Corosync stops or loses its network. Without quorum there is none left to lose.
+may_disconnect() {
+  ! { runs sbd && runs pacemaker; } || fail 'its Pacemaker runs, so its watchdog would reset it'
+  runs corosync || return 0
+  state=$(corosync-quorumtool -s) || :
+  votes=$(echo "$state" | sed -n 's/^Total votes: *//p')
+  quorum=$(echo "$state" | sed -n 's/^Quorum: *\([0-9]*\).*/\1/p')
+  if [ -z "$votes" ] || [ -z "$quorum" ]; then fail 'its Corosync does not report its votes'; fi
+  [ "$votes" -ne "$quorum" ] || fail 'another controller is down, so the rest would lose quorum and reset'
+}
+
 # Pacemaker first: sbd resets a host whose Pacemaker is gone without a clean shutdown, and SIGTERM disarms the watchdog.
 stop_both() {
   systemctl stop pacemaker
@@ -115,6 +126,7 @@ host=$2
 case $1 in
   check-device) check_device ;;
   check-votes) check_votes $(($# - 1)) ;;
+  may-disconnect) may_disconnect ;;
   is-armed) is_armed ;;
   is-enabled) is_enabled && { ! is_deployed || is_armed || { runs sbd && ! runs pacemaker; }; } ;;
   enable) turn_on ;;

@@ -137,6 +137,26 @@ it.each([
   ).toBe(status);
 });
 
+it.each([
+  [['corosync', 'sbd'], 3, 2, /^$/],
+  [['corosync', 'sbd'], 4, 3, /^$/],
+  [['corosync', 'sbd'], 1, 2, /^$/],
+  [[], '', '', /^$/],
+  [['corosync', 'sbd', 'pacemaker'], 3, 2, /its watchdog would reset it/],
+  [['corosync', 'sbd'], 2, 2, /would lose quorum/],
+  [['corosync', 'sbd'], 3, 3, /would lose quorum/],
+  [['corosync'], '', '', /does not report/],
+])(
+  'judges the disconnection of a member that runs %j, with %s votes and a quorum of %s',
+  (units, votes, quorum, says) => {
+    const files = Object.fromEntries(units.map((unit) => [`active/${unit}`, '']));
+    const { run } = member({ ...files, quorum: `Total votes:      ${votes}\nQuorum:           ${quorum}  \n` });
+    const { status, stderr } = run('may-disconnect');
+    expect(stderr).toMatch(says);
+    expect(status).toBe(stderr === '' ? 0 : 1);
+  },
+);
+
 describe('Pacemaker relies on the watchdogs', () => {
   it('only of members that are armed', () => {
     const { run, log } = member(RUNNING);

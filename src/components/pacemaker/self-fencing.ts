@@ -5,7 +5,7 @@
 // It is turned off in the opposite order, so sbd stops in the apply after the one that told Pacemaker.
 import type { Cluster } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
-import type { Resource } from '../../model/resource.ts';
+import type { Resource, Script } from '../../model/resource.ts';
 import { SELF_FENCE_SECONDS, selfFencingHosts } from '../../model/self-fencing.ts';
 import { sh } from '../../remote/shell.ts';
 import { runOnce } from '../../resources/run.ts';
@@ -18,6 +18,11 @@ export const RESTART_SECONDS = 1800 + 300;
 
 export function sbdMember(command: string, ...hosts: readonly string[]): string {
   return sh`${SBD_MEMBER} ${command} ${hosts}`;
+}
+
+/** Fails with the reason if some host would reset once this one's Corosync is cut off. The host tells, not the spec. */
+export function mayDisconnect(host: string): Script {
+  return { text: `[ ! -e ${SBD_MEMBER} ] || ${sbdMember('may-disconnect', host)}`, timeout: 30 };
 }
 
 export function memberFencing(cluster: Cluster): WatchdogFencing {

@@ -10,6 +10,7 @@ import { delegated } from '../../resources/delegated.ts';
 import type { DelegatedDesired } from '../../resources/delegated.ts';
 import { HOLD_FUNCTION } from '../../resources/unit-hold.ts';
 import { TLS_DIRECTORY } from '../oslo/sections.ts';
+import { SBD_MEMBER } from '../pacemaker/self-fencing.ts';
 
 /** Shell patterns of the units that keep a host reachable and its file systems mounted. Nothing here ever stops them. */
 export const HOST_UNITS: readonly string[] = [
@@ -51,6 +52,11 @@ export const REMOVED_MARK = '/var/lib/hastack/removed';
 /** A database may take a quarter of an hour to stop. */
 const STOP_SECONDS = 1000;
 
+/** The firewall would close Corosync's ports, and every member that loses quorum resets with its instances. */
+const STILL_ARMED = sh`if [ -e ${SBD_MEMBER} ] && systemctl --quiet is-active sbd; then
+  exec printf 'refuse %s\\nhint %s\\n' ${'the spec takes Pacemaker from this host, which still resets itself when it loses quorum'} ${'Turn watchdog fencing off first: replace instance-ha with `pacemaker: true`, and run apply twice. To retire one controller, use `hastack host remove`.'}
+fi`;
+
 export interface HostUnits {
   readonly host: string;
   /** All that the spec gives the host, in any state. */
@@ -74,7 +80,10 @@ known=${words(known)} limited=${limited ? 'yes' : ''} certificates=${lines.join(
   const reason = '`hastack host remove` has taken this host out of the cluster, but the spec still names it';
   const hint = `Finish \`hastack host remove ${host}\` if it was interrupted, then delete ${host} from the spec. To use the server again, reinstall it.`;
   return delegated('units:retired', {
-    plan: `${sh`[ ! -e ${REMOVED_MARK} ] || exec printf 'refuse %s\\nhint %s\\n' ${reason} ${hint}`}\n${prelude}\nretired_plan`,
+    plan: `${sh`[ ! -e ${REMOVED_MARK} ] || exec printf 'refuse %s\\nhint %s\\n' ${reason} ${hint}`}
+${wanted.includes('corosync') ? '' : STILL_ARMED}
+${prelude}
+retired_plan`,
     apply: `${prelude}\nretired_apply`,
     untilReadable: 'stops services that are no longer in the spec',
     timeout: 300,

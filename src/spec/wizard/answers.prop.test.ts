@@ -60,6 +60,7 @@ const typed: Readonly<Record<Key, fc.Arbitrary<string>>> = {
   mail: text.map((name) => `${name}@example.org`),
   mailServer: fc.constantFrom('mail:25', '[2001:db8::1]:465', 'mail', 'mail:0'),
   mailUser: text,
+  mailTls: fc.constantFrom('yes', 'no', 'maybe'),
   backups: text.map((path) => `/${path}`),
   project: word,
   cluster: word,

@@ -36,6 +36,7 @@ export const QUESTIONS: Readonly<Record<Key, Question>> = {
   mail: protection.mail,
   mailServer: protection.mailServer,
   mailUser: protection.mailUser,
+  mailTls: protection.mailTls,
   backups: protection.backups,
   project: servers.project,
   cluster: servers.cluster,

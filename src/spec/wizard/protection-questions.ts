@@ -124,6 +124,20 @@ export const mailUser: Question = {
   take: (answer) => (isNone(answer) ? { value: NONE } : takeUser(answer, 255)),
 };
 
+const MAIL_TLS = [
+  { value: 'yes', label: 'Yes', hint: 'with a certificate that the servers trust' },
+  { value: 'no', label: 'No', hint: 'alerts reach it unencrypted' },
+];
+
+export const mailTls: Question = {
+  asks: 'Does that relay offer STARTTLS?',
+  applies: (given) => hasMail(given) && !isThere(given.mailUser) && !/:(465|587)$/.test(given.mailServer),
+  needs: 'a --mail-server without --mail-user, on another port than 465 and 587',
+  usual: () => 'yes',
+  choices: () => MAIL_TLS,
+  take: (answer) => chosen(answer, MAIL_TLS),
+};
+
 export const backups: Question = {
   asks: 'A restic repository outside the cluster, for daily backups?',
   help: 'rest:https://HOST/NAME, s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH, or a path that the controllers mount. Or none.',

@@ -35,6 +35,7 @@ export const FLAGS = {
   mail: { placeholder: 'ADDRESSES|none', brief: 'Mail recipients of alerts, with commas; enables monitoring' },
   mailServer: { placeholder: 'HOST:PORT', brief: 'SMTP server for the alerts' },
   mailUser: { placeholder: 'NAME|none', brief: 'SMTP user, whose password you put in mail.password' },
+  mailTls: { placeholder: 'yes|no', brief: 'no: the SMTP relay has no STARTTLS' },
   backups: { placeholder: 'REPOSITORY|none', brief: 'restic repository outside the cluster; enables daily backups' },
   project: { placeholder: 'NAME|none', brief: 'First project and its user; demo unless given' },
   cluster: { placeholder: 'NAME', brief: 'Name of the cluster' },

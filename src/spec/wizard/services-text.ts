@@ -79,6 +79,6 @@ function monitoring(given: Given): readonly string[] {
   return [
     comment,
     'monitoring:',
-    `  mail: { to: [${to.join(', ')}], server: ${JSON.stringify(given.mailServer)}${login} }`,
+    `  mail: { to: [${to.join(', ')}], server: ${JSON.stringify(given.mailServer)}${login}${given.mailTls === 'no' ? ', tls: false' : ''} }`,
   ];
 }
