@@ -130,7 +130,7 @@ describe('init', () => {
     ['--mail ops@example.org', '--mail-server is missing'],
     ['--mail ops@example.org --mail-server mail:70000', 'is not a server with its port'],
     ['--mail-server mail:25', 'it needs --mail'],
-    ['--backups nas:/backups', 'is not a restic repository'],
+    ['--backups https://u:pw@nas/backups', '--backups: that is not a restic repository'],
     ['--backups rest:https://u:pw@vault.example.org/a', '--backups: the address holds a login'],
     ['--project nova', 'nova is reserved'],
     ['--project service', 'service is reserved'],

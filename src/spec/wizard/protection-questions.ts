@@ -116,8 +116,9 @@ export const backups: Question = {
     if (isNone(answer)) return { value: NONE };
     if (holdsLogin(answer)) return { wrong: 'the address holds a login', write: 'leave it out: it goes into a file' };
     if (repository.safeParse(answer).success && isPrintable(answer)) return { value: answer };
+    // Not quoted: a mistyped address may hold a password.
     return {
-      wrong: `${quoted(answer)} is not a restic repository`,
+      wrong: 'that is not a restic repository',
       write: `write ${repository.meta()?.title}; or none`,
     };
   },
