@@ -13,7 +13,11 @@ interface Machine {
 }
 
 /** Hosts that all run instances; 4 GiB of each are for its services. */
-function said(check: HostCheck, machines: readonly (Machine | 'unread')[], changes: Partial<Host> = {}) {
+function said(
+  check: HostCheck,
+  machines: readonly (Machine | 'unread')[],
+  { fencing = 'bmc', ...changes }: Partial<Host> & { readonly fencing?: string } = {},
+) {
   const { services, hosts: all } = sampleCluster();
   const hosts = all.slice(0, machines.length).map((host): Host => ({ ...host, roles: ['compute'], ...changes }));
   const facts = machines.map((machine, index) => {
@@ -25,8 +29,9 @@ function said(check: HostCheck, machines: readonly (Machine | 'unread')[], chang
   });
   const budget = { servicesMiB: 2048, perOsdMiB: 0, ratio: 1, overrideMiB: 4096 };
   const needs = { budget, ports: [], units: [], bridgePorts: [], memoryMiB: 1024, diskMiB: 0 };
+  const members = fencing === 'watchdog' ? { pacemaker: { hosts: hosts.map(({ name }) => name) } } : {};
   const input: CheckInput = {
-    cluster: sampleCluster({ services: { ...services, 'instance-ha': {} }, hosts }),
+    cluster: sampleCluster({ services: { ...services, ...members, 'instance-ha': { fencing } }, hosts }),
     facts: new Map(facts),
     unreachable: new Map(),
     needs: new Map(hosts.map(({ name }) => [name, needs])),
@@ -62,6 +67,7 @@ describe('a watchdog', () => {
 
   it('is missed where the spec counts on it', () => {
     expect(said(watchdog, machines, { watchdog: true })).toEqual(['critical: ctl2 has no /dev/watchdog.']);
+    expect(said(watchdog, machines, { fencing: 'watchdog' })).toEqual(['critical: ctl2 has no /dev/watchdog.']);
   });
 
   it('is missed nowhere else', () => {

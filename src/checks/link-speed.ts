@@ -1,4 +1,5 @@
 // Links are as fast as the spec says. Virtual links have no speed of their own: undecided there.
+import { uplinksOf } from '../model/host-links.ts';
 import { hostCheck, onEachHost } from './check.ts';
 import type { Outcome } from './check.ts';
 
@@ -10,7 +11,7 @@ export default hostCheck({
   check: (input) =>
     onEachHost(input, 'interfaces', (host, found) =>
       input.cluster.networks.flatMap((network): readonly Outcome[] => {
-        const link = found.find((each) => each.name === host.interfaces[network.name]);
+        const link = found.find((each) => each.name === uplinksOf(host)[network.name]);
         if (link === undefined || !link.up) return [];
         const { name, speed } = link;
         const container = isContainer(input.facts.get(host.name)?.system);

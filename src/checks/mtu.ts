@@ -1,5 +1,6 @@
 // Packets as large as the network's MTU pass between all hosts, in both directions, without being fragmented.
 // An interface that is set smaller is named itself; what lies between two hosts only where both ends are right.
+// An interface that hastack configures gets its MTU from apply.
 import type { InterfaceFacts } from '../facts/interfaces.ts';
 import { factOf, hostCheck, onEachHost } from './check.ts';
 import type { CheckInput, Outcome } from './check.ts';
@@ -10,7 +11,9 @@ export default hostCheck({
   impact: 'Small messages pass and large ones vanish: state transfers and migrations hang.',
   source: 'ip-link(8) mtu, RFC 1191',
   check: (input) => [
-    ...onEachHost(input, 'interfaces', (host, found) => ownLinks(input, host.name, found)),
+    ...onEachHost(input, 'interfaces', (host, found) =>
+      host.links === undefined ? ownLinks(input, host.name, found) : [],
+    ),
     ...paths(input),
   ],
 });

@@ -1,8 +1,9 @@
-// Interfaces of the spec: they exist, are up, and have the address the spec gives the host there. Bonds and VLANs are
-// looked at and never written.
+// Interfaces of the spec: they exist, are up, and have the address the spec gives the host there. Of the links
+// that hastack configures, only the NICs must be there before the first apply.
 import { contains, parseAddress, parseCidr } from '../lib/cidr.ts';
 import type { InterfaceFacts } from '../facts/interfaces.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
+import { bondsOf } from '../model/host-links.ts';
 import { hostCheck, onEachHost } from './check.ts';
 import type { Outcome } from './check.ts';
 
@@ -14,12 +15,41 @@ export default hostCheck({
   check: (input) =>
     onEachHost(input, 'interfaces', (host, found) => {
       const bridges = input.needs.get(host.name)?.bridgePorts ?? [];
-      return Object.keys(host.interfaces).flatMap((network) => {
+      if (!isConfigured(host, found))
+        return [...nicFaults(host, found, false), { missing: `the interfaces that apply configures on ${host.name}` }];
+      const networks = Object.keys(host.interfaces).flatMap((network) => {
         const bridge = bridges.find((port) => port.network === network)?.bridge;
         return judge(input.cluster, host, { network, found, bridge });
       });
+      return [...networks, ...nicFaults(host, found, true)];
     }),
 });
+
+function isConfigured({ links = [] }: Host, found: readonly InterfaceFacts[]): boolean {
+  const held = found.flatMap(({ addresses }) => addresses);
+  return links.every(
+    (link) => found.some(({ name }) => name === link.name) && link.addresses.every((each) => held.includes(each)),
+  );
+}
+
+/** A bond or bridge stays up when one of its NICs loses its link. */
+function nicFaults(host: Host, found: readonly InterfaceFacts[], configured: boolean): readonly Outcome[] {
+  const place = { path: ['hosts', host.name], host: host.name };
+  return (host.links ?? []).flatMap(({ name, kind, master }): readonly Outcome[] => {
+    if (kind !== 'nic') return [];
+    const nic = found.find((each) => each.name === name);
+    if (nic === undefined) {
+      const names = found.map((each) => each.name).filter((each) => each !== 'lo');
+      const remediation = 'Correct the name; if only this host differs, under its interfaces or bonds.';
+      return [{ ...place, message: `${host.name} has no NIC ${name}; it has ${names.join(', ')}.`, remediation }];
+    }
+    if (!configured || nic.up || master === undefined) return [];
+    const message = `${name} of ${host.name}, part of ${master}, is down or has no link.`;
+    const degraded = { severity: 'warning', impact: 'The bond has lost its redundancy.' } as const;
+    const bonded = Object.hasOwn(bondsOf(host), master);
+    return [{ ...place, ...(bonded ? degraded : {}), message, remediation: 'Check the cable and the switch port.' }];
+  });
+}
 
 interface Place {
   readonly network: string;

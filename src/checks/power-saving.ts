@@ -28,7 +28,7 @@ export default hostCheck({
           path: ['hosts', host.name],
           host: host.name,
           message: `${host.name} has ${what}.`,
-          remediation: `apt install tuned; tuned-adm profile ${wanted}. Set the firmware's power profile to performance as well.`,
+          remediation: `Write prepare: { tuned: true }, or run apt install tuned; tuned-adm profile ${wanted}. Set the firmware's power profile to performance as well.`,
         },
       ];
     }),

@@ -1,5 +1,6 @@
 // The watchdog that the spec counts on is there.
 import { watchedHosts } from '../model/remote-hosts.ts';
+import { selfFencingHosts } from '../model/self-fencing.ts';
 import { hostCheck, onEachHost } from './check.ts';
 import type { Outcome } from './check.ts';
 
@@ -10,10 +11,11 @@ export default hostCheck({
   source: 'sbd(8), "Configure a watchdog"',
   check: (input) =>
     onEachHost(input, 'system', ({ name }, { watchdog }): readonly Outcome[] => {
-      if (watchdog || !watchedHosts(input.cluster).some((each) => each.name === name)) return [];
+      const isMember = selfFencingHosts(input.cluster).includes(name);
+      if (watchdog || !(isMember || watchedHosts(input.cluster).some((each) => each.name === name))) return [];
       return [
         {
-          path: ['hosts', name, 'watchdog'],
+          path: isMember ? ['services', 'instance-ha', 'fencing'] : ['hosts', name, 'watchdog'],
           host: name,
           message: `${name} has no /dev/watchdog.`,
           remediation:

@@ -24,7 +24,7 @@ export function cutOff(host: Host, ports: readonly BridgePort[], carried: readon
         path: ['networks', network, 'interface'],
         host: host.name,
         message: `${name} of ${host.name} carries ${lost.join(', ')}; as the interface of ${network} it would become a port of the bridge ${bridge} and lose that.`,
-        remediation: `Give ${network} an interface that carries nothing else: \`networks: { ${network}: { interface: NAME } }\`. A VLAN of ${name} will do (\`${name}.200\`), set up on the host.`,
+        remediation: `Give ${network} an interface that carries nothing else: \`networks: { ${network}: { interface: NAME } }\`. A VLAN of ${name} will do (\`${name}.200\`), set up on the host. Or let hastack share ${name}: \`prepare: { network: true }\`.`,
       },
     ];
   });

@@ -29,6 +29,7 @@ import { openstackCommand } from './openstack.ts';
 import { planCommand } from './plan.ts';
 import { recoverCommand } from './recover.ts';
 import { internalRehearseCommand, rehearseCommand } from './rehearse.ts';
+import { restartCommand } from './restart.ts';
 import { restoreCommand } from './restore.ts';
 import { rotateCommand } from './rotate.ts';
 import { runsRoutes } from './runs/routes.ts';
@@ -74,6 +75,7 @@ const GROUPS = {
     serve: serveCommand,
     verify: verifyCommand,
     maintenance: maintenanceCommand,
+    restart: restartCommand,
     rotate: rotateCommand,
     drill: drillCommand,
     runs: runsRoutes,

@@ -35,9 +35,9 @@ function doubtsOf({ findings }: LoadedSpec): string {
   return `warning: ${formatPosition(first.at)}: ${first.message}${others}\n  apply would refuse this spec: see hastack check\n`;
 }
 
-export async function loadChecked(path: string, today?: string): Promise<LoadedSpec> {
+export async function loadChecked(path: string, today?: string, edited?: string): Promise<LoadedSpec> {
   const { loadSpec } = await import('../spec/load.ts');
-  const loaded = await loadSpec(path, today);
+  const loaded = await loadSpec(path, today, edited);
   return { ...loaded, findings: [...loaded.findings, ...(await sharedPorts(loaded)), ...(await simulated(loaded))] };
 }
 

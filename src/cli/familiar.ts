@@ -8,9 +8,9 @@ const YES = '--yes answers what would be asked';
 const SPEC = 'the spec needs no flag: `hastack check cluster.yaml`';
 const HOSTS = 'only what differs is changed; --limit HOST,… chooses hosts';
 
-const ADD_HOST = 'add it under hosts in the spec and run `hastack apply`: docs/guide/layouts.md#add-a-host';
+const ADD_HOST = 'add it under hosts in the spec and run `hastack apply`: docs/guide/hosts.md#add-a-host';
 const REMOVE_HOST =
-  'no command retires a host. Drain it with `hastack maintenance HOST` first: docs/guide/layouts.md#remove-a-host-or-a-service';
+  '`hastack host remove HOST` drains a host and takes it out of the cluster: docs/guide/hosts.md#remove-a-host';
 
 /** By the whole command where it has several words, else by its last one. */
 const COMMANDS: Readonly<Record<string, string>> = {
@@ -23,7 +23,6 @@ const COMMANDS: Readonly<Record<string, string>> = {
   install: DEPLOY,
   up: DEPLOY,
   'host add': ADD_HOST,
-  'host remove': REMOVE_HOST,
   'host delete': REMOVE_HOST,
 };
 

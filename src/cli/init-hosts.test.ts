@@ -1,6 +1,7 @@
 // What servers have said reaches the spec. How they are asked is tested in facts/seen-server.test.ts.
 import { expect, it, vi } from 'vitest';
 import type { SeenServersInput } from '../flows/seen-servers.ts';
+import { uplinksOf } from '../model/host-links.ts';
 import { checkSpec, requireCluster } from '../spec/check.ts';
 import type { SeenServer } from '../spec/wizard/seen-servers.ts';
 import { fakeWorld } from './fake-world.ts';
@@ -24,8 +25,9 @@ it('writes the servers as they are, and lets a flag say otherwise', async () => 
   const servers = 'debian@127.0.0.1,127.0.0.2,127.0.0.3,127.0.0.4';
   expect(await runCli(['init', '--from-hosts', servers, '--disks', 'ssd'], world), world.printed.err).toBe(0);
   const text = world.disk.get('cluster.yaml') ?? '';
+  expect(text).toContain('prepare: { network: true }');
   const { hosts, ssh } = requireCluster(checkSpec(text, 'cluster.yaml'));
-  expect(hosts.map(({ name, sshAddress, interfaces }) => `${name} ${sshAddress} ${interfaces['management']}`)).toEqual(
+  expect(hosts.map((host) => `${host.name} ${host.sshAddress} ${uplinksOf(host)['management']}`)).toEqual(
     [0, 1, 2, 3].map((index) => `node${index} 192.168.7.2${index} enp1s0`),
   );
   expect(ssh.user).toBe('debian');

@@ -58,6 +58,7 @@ describe('Kolla-Ansible', () => {
     [`${LVM}cinder_volume_group: vg`, { hosts: `${THREE}[storage]\nctl2` }, { services: { cinder: { store: 'lvm', volumeGroup: 'vg', hosts: ['ctl2'] }, glance: { store: 'file', hosts: ['ctl1'] } } }],
     ['enable_cinder: yes\nenable_cinder_backend_nfs: yes', { 'config/nfs_shares': '192.0.2.50:/v\n' }, { services: { cinder: { store: 'nfs', server: '192.0.2.50:/v' } } }],
     ['', { hosts: ONE.replace('[network]\nctl1', '[network]\n192.0.2.[31:32]') }, { services: { neutron: { hosts: ['ctl1'] } } }],
+    ['', { hosts: `${ONE}[mariadb]\n192.0.2.[41:43]` }, { services: { galera: { hosts: ['db1', 'db2', 'db3'] }, keystone: { hosts: ['ctl1'] } } }],
     ['', { hosts: `${ONE}[all:vars]\nansible_ssh_private_key_file=~/key\nansible_port=2222` }, { ssh: { identityFile: '~/key', port: 2222 } }],
     ['openstack_region_name: A', { 'globals.d/b.yml': 'openstack_region_name: >\n  B\n' }, { services: { keystone: { region: 'B' } } }],
     ['', { 'host_vars/cmp1.yml': 'ansible_user: debian', 'group_vars/all/a.yml': 'ansible_port: 2222' }, { ssh: { user: 'debian', port: 2222 } }],

@@ -91,8 +91,7 @@ CONFIG_QUANTUM_LB_INTERFACE_MAPPINGS=physnet1:eth1
 `,
   );
   const { cluster, critical } = await init('--from-packstack', answers);
-  // The host of the database is kept as it was, and the user is told that this version does not deploy it so.
-  expect(critical).toEqual(['spec.database-elsewhere']);
+  expect(critical).toEqual([]);
   expect(cluster?.hosts.map(({ roles }) => roles)).toEqual([['control', 'network'], ['compute'], ['database']]);
   expect(cluster?.networks.map(({ name }) => name)).toEqual(['management', 'physnet1']);
 });

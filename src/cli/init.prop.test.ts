@@ -40,9 +40,15 @@ function commandLines({ servers, layout, disks }: (typeof SHAPES)[number]): fc.A
     [layout === '' ? '' : `--layout ${layout}`],
     disks.map((each) => `--disks ${each}${each === 'nfs' ? ' --nfs-images nas:/a --nfs-volumes nas:/b' : ''}`),
     ...(layout === 'drbd-pair' ? [bmcs, ['--quorum-device none', '--quorum-device 10.10.1.13']] : []),
-    servers > 2 ? ['', ...bmcs] : [''],
+    servers > 2 ? ['', ...bmcs, ...(servers === 3 ? ['--watchdog yes'] : [])] : [''],
     servers > 1 ? ['', '--data 10.10.10.0/24'] : [''],
-    ['', '--external none', '--external-interface none', '--external 192.168.100.0/24 --external-interface eno1.120'],
+    [
+      '',
+      '--external none',
+      '--external-interface none',
+      '--external-interface eno1',
+      '--external 192.168.100.0/24 --external-interface eno1.120',
+    ],
     ['', MAIL, `${MAIL} --mail-user alerts`],
     ['', '--project none', '--project 2027'],
   ];

@@ -25,7 +25,9 @@ describe.each([
   ['2', []],
   ['3', []],
   ['3', ['--data', '10.10.10.0/24', '--external', 'none', '--disks', 'file']],
+  ['3', ['--external-interface', 'eno1']],
   ['4', []],
+  ['8', ['--layout', 'instances-apart', '--external-interface', 'eno1', '--data', '10.10.10.0/24']],
   ['8', ['--layout', 'instances-apart']],
   ['8', ['--layout', 'together']],
   ['8', ['--layout', 'storage-apart']],
@@ -117,13 +119,17 @@ describe('init', () => {
     ['--vip 10.10.1.12', '--vip: 10.10.1.12 is the address of srv2'],
     ['--external none --gateway 10.0.0.1', '--gateway has no effect'],
     ['--data-interface eno2', '--data-interface has no effect'],
-    ['--external-interface eno1', 'a VLAN such as eno1.120'],
+    ['--external 192.168.100.0/24 --external-interface eno1', 'a VLAN on it, such as eno1.120'],
+    ['--interface bond0 --external-interface bond0', 'hastack must configure bond0'],
     ['--servers 2 --bmc-addresses 10.10.9.1-2', 'it needs three or more servers, or --layout drbd-pair'],
     ['--servers 2 --layout drbd-pair', '--quorum-device is missing'],
     ['--servers 2 --layout drbd-pair --quorum-device none', '--bmc-addresses: a DRBD pair needs BMCs'],
     ['--bmc-addresses 10.10.1.11-13', '10.10.1.11 is the address of srv1'],
     ['--bmc-addresses 10.10.9.1-2', '2 addresses for 3 servers'],
     ['--bmc-addresses 10.10.1.21-23 --floating 10.10.1.20-99', 'the address of a BMC'],
+    ['--servers 2 --watchdog yes', 'it needs three or more servers with --layout together'],
+    ['--bmc-addresses 10.10.9.1-3 --watchdog yes', 'and no --bmc-addresses'],
+    ['--mail a@example.org --mail-server m:25 --mail-user a --mail-tls no', 'without --mail-user'],
     ['--disks nfs', '--nfs-images is missing'],
     ['--disks nfs --nfs-images nfs://nas/a', 'is not an NFS export'],
     ['--disks nfs --nfs-images nas:/a --nfs-volumes nas:/a/', 'is the export for images'],
@@ -138,6 +144,30 @@ describe('init', () => {
   ])('refuses %s', async (words, says) => {
     const { code, err, disk } = await hastack('init', ...words.split(' '));
     expect([code, err, disk.size]).toEqual([2, expect.stringContaining(says), 0]);
+  });
+
+  it('offers watchdog fencing without BMCs, and names the hosts that it leaves out', async () => {
+    const three = await hastack('init', '--watchdog', 'yes', '-o', '-');
+    expect(three.out).toMatch(/^ {2}instance-ha: \{ fencing: watchdog \}$/m);
+    expect(three.err).not.toMatch(/Instance HA is off|do not run elsewhere/);
+    const four = await hastack('init', '--servers', '4', '--watchdog', 'yes', '-o', '-');
+    expect(four.err).toContain('Instances of srv4 do not run elsewhere');
+  });
+
+  it('protects three servers that have one NIC and no BMC', async () => {
+    const flags = '--external-interface eno1 --watchdog yes --mail ops@example.org --mail-server 10.10.1.254:2525';
+    const { out } = await hastack('init', ...`${flags} --mail-tls no -o -`.split(' '));
+    const checked = checkSpec(out, 'cluster.yaml');
+    expect(checked.findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
+    const cluster = requireCluster(checked);
+    expect(cluster.alertReceivers?.mail).toMatchObject({ server: '10.10.1.254:2525', tls: false });
+    expect(cluster.hosts.map(({ bmc, links }) => [bmc, links?.filter(({ kind }) => kind === 'nic').length])).toEqual(
+      Array.from({ length: 3 }, () => [undefined, 1]),
+    );
+    const deployed = clusterComponents(cluster, COMPONENTS);
+    const ids = desiredState(cluster, deployed, fakeIdentity(cluster, deployed)).components.map(({ id }) => id);
+    const order = ['host-network', 'sbd', 'pacemaker', 'instance-ha'];
+    expect(ids.filter((id) => order.includes(id))).toEqual(order);
   });
 
   it('writes the other shapes as before, and says what it wrote as JSON', async () => {

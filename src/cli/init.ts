@@ -44,6 +44,7 @@ export const initCommand = command<InitFlags>({
       does: 'three servers in that network',
     },
     { command: 'hastack init --bmc-addresses 10.10.9.11-13 --yes', does: 'with fencing and instance HA' },
+    { command: 'hastack init --watchdog yes --yes', does: 'with instance HA and no BMCs' },
     { command: 'hastack init --servers 2 --layout drbd-pair', does: 'two servers with failover; asks the rest' },
     { command: 'hastack init --from-hosts root@10.10.1.11,10.10.1.12', does: 'from what these servers have' },
     { command: 'hastack init --preset load-balancer-pair -o -', does: 'prints another topology' },

@@ -5,14 +5,14 @@ import { printable, shortList } from '../render/style.ts';
 import { localTime } from './local-time.ts';
 
 export function pacemakerText({ controller, quorate, nodes, fencing }: PacemakerOverview): readonly string[] {
-  const { ready, lacks, last } = fencing;
+  const { ready, by, lacks, last } = fencing;
   const states = [...new Set(nodes.map(({ state }) => state))].map(
     (state) => `${state}: ${shortList(nodes.filter((node) => node.state === state).map(({ host }) => host))}`,
   );
   return [
     `Pacemaker: DC ${controller ?? 'none'}${quorate ? '' : ', no quorum'}; ${states.join('; ')}`,
     ...holdersText(nodes),
-    `fencing: ${ready ? 'ready' : `not ready: ${lacks.join('; ')}`}`,
+    `fencing: ${ready ? `ready${by === undefined ? '' : ` (${by})`}` : `not ready: ${lacks.join('; ')}`}`,
     ...nodes
       .filter(({ state }) => quorate && state === 'unclean')
       .map(

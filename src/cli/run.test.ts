@@ -52,7 +52,7 @@ describe('words of other tools', () => {
     ['destroy', '`hastack lab down`'],
     ['reset cluster.yaml', '`hastack lab down`'],
     ['help host add', 'under hosts in the spec'],
-    ['host remove ctl1', '`hastack maintenance HOST`'],
+    ['host delete ctl1', '`hastack host remove HOST`'],
     ['apply --dry-run', '`hastack plan`'],
     ['apply --auto-approve', '--yes'],
     ['check -y', '--yes'],

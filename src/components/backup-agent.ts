@@ -11,6 +11,7 @@ import { configFile } from '../resources/config-file.ts';
 import { directory, file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
 import { SSH_SECRET, agentFiles, hostKey } from './backups/agent-settings.ts';
+import { agentDeparture } from './backups/departure.ts';
 import { AGENT_PORT, CONFIG, NAME, PROGRAMS } from './backups/layout.ts';
 import { AGENT_MODULES } from './backups/modules.ts';
 import { bracketed } from './shared/ovn.ts';
@@ -29,6 +30,7 @@ export default component({
   secrets: [{ name: SSH_SECRET, kind: 'password' }],
   ports: [{ port: AGENT_PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
   steps: [{ on: 'each', resources }],
+  departure: agentDeparture,
   // Users do not notice its failure.
   failure: () => [],
 });

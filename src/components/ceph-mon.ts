@@ -26,6 +26,7 @@ import { METRICS_PORT, managerDropIn, metricsFiles, wantsMetrics } from './ceph/
 import { askMonitor, monitorGroup, monitorUnit } from './ceph/monitors.ts';
 import { COUNT_OSDS } from './ceph/osd-map.ts';
 import { RESTARTS } from './ceph/units.ts';
+import { monitorDeparture } from './ceph/departure.ts';
 
 export default component({
   id: 'ceph-mon',
@@ -63,9 +64,10 @@ echo "$status"; case "$status" in *'"leader"'* | *'"peon"'*) ;; *) false ;; esac
   hosted: {
     noun: 'OSD',
     count: COUNT_OSDS,
-    fix: () => 'drain its OSDs with `ceph osd out`; stop and purge them once `ceph osd safe-to-destroy` agrees',
+    fix: (host) => `run \`hastack host remove ${host}\``,
   },
   recovery: monitorRecovery,
+  departure: monitorDeparture,
   failure: monitorFailure,
 });
 

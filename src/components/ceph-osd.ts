@@ -27,6 +27,7 @@ import { lostOsds } from './ceph/lost-osds.ts';
 import { OSD_HEALTH, OSD_TARGET, osdGroup } from './ceph/osds.ts';
 import { osdRecovery } from './ceph/recovery.ts';
 import { OSD_DROP_IN } from './ceph/units.ts';
+import { osdDeparture } from './ceph/departure.ts';
 
 /** What comes with the packages and is of no use: both fail or complain at boot. */
 const UNWANTED = ['ceph-crash.service', 'nvmf-autoconnect.service'];
@@ -59,6 +60,7 @@ export default component({
   health: () => [{ name: 'Ceph OSDs of this host are up', script: OSD_HEALTH }],
   recovery: osdRecovery,
   replacement: lostOsds,
+  departure: osdDeparture,
   failure: osdFailure,
 });
 

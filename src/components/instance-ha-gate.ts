@@ -2,7 +2,8 @@
 // that, waits there until all of them are.
 //
 // One that its watchdog has reset is back long before the cluster takes it for off, and would run them at that moment. So after a
-// boot it waits for the cluster too, which connects to it only when its fencing is over.
+// boot it waits for the cluster too, which connects to it only when its fencing is over. A member that fences itself always waits
+// for quorum: its sbd is armed only from then on.
 import cleanup from '#programs/instance-ha/programs/cleanup.py';
 import gate from '#programs/instance-ha/programs/gate.py';
 import novaSession from '#programs/instance-ha/programs/nova_session.py';
@@ -11,6 +12,7 @@ import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
 import { watchedHosts } from '../model/remote-hosts.ts';
 import type { Resource } from '../model/resource.ts';
+import { selfFencingHosts } from '../model/self-fencing.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
 import { EVACUATING, RELEASED } from './instance-ha/settings.ts';
@@ -36,7 +38,15 @@ export default component({
 function resources(ctx: HostContext): readonly Resource[] {
   const { name } = ctx.host;
   const isWatched = watchedHosts(ctx.cluster).some((host) => host.name === name) && fenceDevices(ctx).hosts.has(name);
-  const config = { host: name, watchdog: isWatched, evacuating: EVACUATING, released: RELEASED, nova_config: CONF };
+  const fencesItself = selfFencingHosts(ctx.cluster).includes(name);
+  const config = {
+    host: name,
+    watchdog: isWatched,
+    ...(fencesItself ? { fences_itself: true } : {}),
+    evacuating: EVACUATING,
+    released: RELEASED,
+    nova_config: CONF,
+  };
   return [
     file({ path: '/etc/hastack/instance-ha-gate.json', content: `${JSON.stringify(config, null, 2)}\n` }),
     file({ path: '/usr/local/lib/hastack/nova_session.py', content: novaSession }),
@@ -54,7 +64,7 @@ function resources(ctx: HostContext): readonly Resource[] {
       path: '/etc/systemd/system/nova-compute.service.d/hastack-instance-ha.conf',
       format: 'systemd',
       // Only root (+) may query Pacemaker.
-      tree: { Unit: { Wants: CLEANUP_UNIT }, Service: { ExecStartPre: isWatched ? `+${GATE}` : GATE } },
+      tree: { Unit: { Wants: CLEANUP_UNIT }, Service: { ExecStartPre: isWatched || fencesItself ? `+${GATE}` : GATE } },
     }),
   ];
 }

@@ -6,6 +6,7 @@ import type { ClusterContext, HealthCheck, HostContext } from '../model/componen
 import type { Resource } from '../model/resource.ts';
 import { sh } from '../remote/shell.ts';
 import { runOnce } from '../resources/run.ts';
+import { reachesGalera } from './database-client/layout.ts';
 import { controlHostsOf } from './shared/service-hosts.ts';
 
 /** Seconds for a nova-compute that has started to register its node. */
@@ -48,9 +49,8 @@ done`,
 const UNMAPPED_NODES =
   'SELECT GROUP_CONCAT(host) FROM nova.compute_nodes WHERE deleted = 0 AND host NOT IN (SELECT host FROM nova_api.host_mappings)';
 
-/** Asked of the Galera member on the same host. */
 function mappingHealth(ctx: HostContext): readonly HealthCheck[] {
-  if (!ctx.members('galera').some(({ name }) => name === ctx.host.name)) return [];
+  if (!reachesGalera(ctx, ctx.host.name)) return [];
   return [
     {
       name: 'Compute hosts are mapped to their cell',

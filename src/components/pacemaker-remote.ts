@@ -12,6 +12,7 @@ import { runOnce } from '../resources/run.ts';
 import { unit } from '../resources/unit.ts';
 import { AUTHKEY, REMOTE_KEY, REMOTE_PORT } from './pacemaker/remotes.ts';
 import { SBD_DEFAULTS, WATCH_UNIT } from './pacemaker/watchdog.ts';
+import { nodeDeparture } from './pacemaker/departure.ts';
 
 export default component({
   id: 'pacemaker-remote',
@@ -27,6 +28,7 @@ export default component({
   units: ['pacemaker_remote.service'],
   ports: [{ port: REMOTE_PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
   steps: [{ on: 'each', resources }],
+  departure: nodeDeparture,
   failure: () => [],
 });
 

@@ -16,6 +16,7 @@ import certificates from './certificates.ts';
 import cinder from './cinder/component.ts';
 import cinderLvm from './cinder-lvm.ts';
 import cinderNfs from './cinder-nfs.ts';
+import databaseClient from './database-client/component.ts';
 import desktopLoad from './desktop-load/component.ts';
 import desktops from './desktops/component.ts';
 import drbd from './drbd/component.ts';
@@ -31,6 +32,7 @@ import haproxy from './haproxy/component.ts';
 import heat from './heat/component.ts';
 import horizon from './horizon/component.ts';
 import horizonOctavia from './horizon-octavia.ts';
+import hostNetwork from './host-network/component.ts';
 import hostWatchdog from './host-watchdog.ts';
 import instanceHa from './instance-ha/component.ts';
 import instanceHaGate from './instance-ha-gate.ts';
@@ -69,11 +71,13 @@ import rabbitmqMirrored from './rabbitmq-mirrored.ts';
 import radosgw from './radosgw/component.ts';
 import radosgwPools from './radosgw-pools.ts';
 import resolver from './resolver.ts';
+import sbd from './sbd.ts';
 import swift from './swift/component.ts';
 import swiftDisks from './swift-disks.ts';
 import swiftRings from './swift-rings.ts';
 import swiftStorage from './swift-storage.ts';
 import tokenCheck from './token-check.ts';
+import tuned from './tuned.ts';
 import usage from './usage/component.ts';
 import valkey from './valkey/component.ts';
 
@@ -95,6 +99,7 @@ export const COMPONENTS = [
   cinder,
   cinderLvm,
   cinderNfs,
+  databaseClient,
   desktopLoad,
   desktops,
   drbd,
@@ -110,6 +115,7 @@ export const COMPONENTS = [
   heat,
   horizon,
   horizonOctavia,
+  hostNetwork,
   hostWatchdog,
   instanceHa,
   instanceHaGate,
@@ -148,11 +154,13 @@ export const COMPONENTS = [
   radosgw,
   radosgwPools,
   resolver,
+  sbd,
   swift,
   swiftDisks,
   swiftRings,
   swiftStorage,
   tokenCheck,
+  tuned,
   usage,
   valkey,
 ];
@@ -175,6 +183,7 @@ export type ComponentId =
   | 'cinder'
   | 'cinder-lvm'
   | 'cinder-nfs'
+  | 'database-client'
   | 'desktop-load'
   | 'desktops'
   | 'drbd'
@@ -190,6 +199,7 @@ export type ComponentId =
   | 'heat'
   | 'horizon'
   | 'horizon-octavia'
+  | 'host-network'
   | 'host-watchdog'
   | 'instance-ha'
   | 'instance-ha-gate'
@@ -228,10 +238,12 @@ export type ComponentId =
   | 'radosgw'
   | 'radosgw-pools'
   | 'resolver'
+  | 'sbd'
   | 'swift'
   | 'swift-disks'
   | 'swift-rings'
   | 'swift-storage'
   | 'token-check'
+  | 'tuned'
   | 'usage'
   | 'valkey';

@@ -7,6 +7,7 @@ import { ringsBackup } from './swift/backup.ts';
 import { retiredDisks } from './swift/disks.ts';
 import { HASH_SECRET, NAME, RINGS_PORT, RINGS_SECRET } from './swift/layout.ts';
 import { managerResources, ringsCopy, ringsHealth, ringsRound } from './swift/rings.ts';
+import { swiftDeparture } from './swift/departure.ts';
 
 export default component({
   id: 'swift-rings',
@@ -27,6 +28,7 @@ export default component({
   ],
   health: (ctx) => [ringsHealth(ctx)],
   backup: ringsBackup,
+  departure: swiftDeparture,
   // Requests never wait for it.
   failure: () => [],
 });

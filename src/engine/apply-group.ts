@@ -8,7 +8,7 @@ import type { MemberGroup, MemberStep } from '../model/member-group.ts';
 import { RESUME_HINT } from './apply-batch.ts';
 import type { ApplyRun } from './apply-run.ts';
 import { groupUnits, groupViews, shapeOf, unitsOfGroup } from './group-views.ts';
-import { clearMark, setMark } from './marks.ts';
+import { clearMark, retiredMarks, setMark } from './marks.ts';
 import { prepareUnits, readUnits, runScript, runSteps, settleUnits, startUnits, waitHealthy } from './member-steps.ts';
 import type { GroupPlace } from './member-steps.ts';
 import { nextMove } from './members.ts';
@@ -103,6 +103,8 @@ async function make(
       return inherit(run, place, { ...move, units: unitsOn(move.heir) });
     case 'join':
       return onAll(run, move.hosts, (host) => join(run, place, { host, units: unitsOn(host) }));
+    case 'resume':
+      return resume(run, place, { hosts: move.hosts, unitsOn });
     case 'restart':
       return restart(run, place, { host: move.host, units: unitsOn(move.host) });
     case 'undrain':
@@ -168,6 +170,18 @@ async function join(run: ApplyRun, place: GroupPlace, on: OnHost): Promise<void>
   // Steps of the group start what does not run. What was on its way with an older configuration is restarted next.
   const before = units.filter(({ difference }) => steps === undefined || difference?.action !== 'restart');
   await settleUnits(run, place, { host, before });
+}
+
+async function resume(
+  run: ApplyRun,
+  place: GroupPlace,
+  { hosts, unitsOn }: { readonly hosts: readonly string[]; readonly unitsOn: (host: string) => readonly Assessment[] },
+): Promise<void> {
+  await onAll(run, hosts, (host) => join(run, place, { host, units: unitsOn(host) }));
+  const text = retiredMarks(place.group)
+    .map((name) => clearMark('retired', name))
+    .join('\n');
+  await onAll(run, hosts, (host) => runScript(run, host, { does: 'completing the start', script: { text } }));
 }
 
 /** Its units run, but it does not serve: perhaps it was started a moment ago, else it hangs. */

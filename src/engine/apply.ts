@@ -91,6 +91,7 @@ async function judgeRefusals(run: ApplyRun): Promise<void> {
 
 async function applyComponent(run: ApplyRun, component: DesiredComponent): Promise<void> {
   if (run.stopped) return;
+  if (component.onlyWhenComplete === true && run.waiting.length + run.planned.plan.unread.length > 0) return;
   const { emit, clock } = run.context;
   const started = clock.monotonic();
   const changes = run.planned.plan.changes.filter((change) => change.component === component.id).length;

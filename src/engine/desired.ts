@@ -2,6 +2,8 @@
 // Built by phases/desired.ts from the components; the engine knows no component.
 import type { MemberGroup } from '../model/member-group.ts';
 import type { Resource } from '../model/resource.ts';
+import { UNIT_KIND } from '../model/unit.ts';
+import type { UnitDesired } from '../model/unit.ts';
 
 export type DesiredStep =
   /** `inTurn`: one host after the other, as long as all goes well. */
@@ -25,6 +27,8 @@ export interface DesiredComponent {
   /** Ids of components in this list that must be finished before. The list is in a valid order already. */
   readonly after: readonly string[];
   readonly steps: readonly DesiredStep[];
+  /** It takes away what the others have replaced, so it is left out while a host is unreachable or a restart waits. */
+  readonly onlyWhenComplete?: true;
 }
 
 export interface DesiredState {
@@ -43,4 +47,11 @@ export interface DesiredState {
 
 export function memberGroups({ components }: Pick<DesiredState, 'components'>): readonly MemberGroup[] {
   return components.flatMap(({ steps }) => steps.flatMap((step) => (step.on === 'members' ? [step.group] : [])));
+}
+
+/** The units that these components give a host, in any state. */
+export function unitsOn(components: readonly DesiredComponent[], host: string): readonly UnitDesired[] {
+  return components
+    .flatMap(({ steps }) => steps.flatMap((step) => (step.on === 'each' ? (step.resources.get(host) ?? []) : [])))
+    .flatMap(({ kind, desired }) => (kind === UNIT_KIND ? [desired as UnitDesired] : []));
 }

@@ -26,8 +26,7 @@ export function groupViews(group: MemberGroup, facts: GroupFacts): readonly Memb
     const reading = facts.members.get(group.id)?.get(host);
     if (reading === undefined) return { host, read: false, reason: `${host} could not be read` };
     if (!reading.read) return { host, read: false, reason: reading.reason };
-    const { state, forming, drained } = reading;
-    return { host, read: true, state, forming, drained, needs: unitNeed(groupUnits(group, host, facts)) };
+    return { host, ...reading, needs: unitNeed(groupUnits(group, host, facts)) };
   });
 }
 

@@ -2,12 +2,13 @@
 // the operator's journal.
 //   forming-<group>  a first formation is under way and was never finished: no user can have written anything
 //   drained-<group>  the load balancers were told to leave this member out; it must be put back
+//   retired-<unit>   it was stopped because its service left the spec: a quorum stopped so is started again without `recover`
 import { quote, sh } from '../remote/shell.ts';
 import { STAMP_DIRECTORY } from '../model/unit.ts';
 
 export const MARK_DIRECTORY = '/var/lib/hastack/marks';
 
-export type MarkKind = 'forming' | 'drained';
+export type MarkKind = 'forming' | 'drained' | 'retired';
 
 export function readMarks(): string {
   return sh`ls -1 ${MARK_DIRECTORY} 2>/dev/null || true`;
@@ -19,6 +20,11 @@ export function parseMarks(output: string): ReadonlySet<string> {
 
 export function markName(kind: MarkKind, group: string): string {
   return `${kind}-${group}`;
+}
+
+/** What the marks `retired` of a group's members are named after. */
+export function retiredMarks({ units }: { readonly units: readonly string[] }): readonly string[] {
+  return units.map((id) => id.slice(id.indexOf(':') + 1));
 }
 
 export function setMark(kind: MarkKind, group: string): string {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { nextMove } from './members.ts';
 import type { MemberView } from './members.ts';
 
-/** r running · s stopped, empty · d stopped with data · f stopped, data, forming · u unread · R needs restart · a needs adjusting · x running, drained */
+/** r running · s stopped, empty · d stopped with data · f stopped, data, forming · u unread · R needs restart · a needs adjusting · x running, drained · t stopped with data when its service left the spec */
 function members(letters: string): readonly MemberView[] {
   return letters.split('').map((letter, index): MemberView => {
     const host = `h${index + 1}`;
@@ -12,9 +12,10 @@ function members(letters: string): readonly MemberView[] {
     return {
       host,
       read: true,
-      state: { running, trace: running || 'df'.includes(letter), detail: letter },
+      state: { running, trace: running || 'dft'.includes(letter), detail: letter },
       forming: letter === 'f',
       drained: letter === 'x',
+      ...(letter === 't' && { retired: true }),
       needs: letter === 'R' ? 'restart' : letter === 'a' ? 'adjust' : 'nothing',
     };
   });
@@ -27,6 +28,7 @@ describe('quorum', () => {
   test.each([
     ['sss', { kind: 'form', hosts: ['h1', 'h2', 'h3'] }],
     ['fff', { kind: 'form', hosts: ['h1', 'h2', 'h3'] }],
+    ['ttt', { kind: 'resume', hosts: ['h1', 'h2', 'h3'] }],
     ['rss', { kind: 'join', hosts: ['h2'] }],
     ['rud', { kind: 'join', hosts: ['h3'] }],
     ['rrr', { kind: 'done', waiting: [] }],
@@ -44,6 +46,7 @@ describe('quorum', () => {
     ['ssd', /data of an earlier life on h3/],
     ['ffd', /data of an earlier life on h1.*h2.*h3/],
     ['ddd', /data of an earlier life/],
+    ['ttd', /data of an earlier life/],
     ['ssu', /h3 cannot be read/],
     ['d', /data of an earlier life/],
   ])('%s is refused and names recover', (letters, reason) => {

@@ -8,6 +8,7 @@
 //  - data from before there was a group begin it, on the one member that has them; never an empty group beside them;
 //  - a group that was made for other hosts is refused, whatever runs;
 //  - data without a running member, or a member that cannot be read while none runs, is refused: `recover` decides;
+//    only a group that hastack itself stopped on all of its members is started again, and never formed;
 //  - members of a quorum join and restart one at a time, and a restart only while all others run;
 //  - a member of a stateless group restarts only while another one serves, or when it is the only member;
 //  - under a limit only its hosts are moved, judged by what all members say, and a group is never formed by it.
@@ -21,6 +22,7 @@ export type MemberView =
       readonly state: MemberState;
       readonly forming: boolean;
       readonly drained: boolean;
+      readonly retired?: true;
       readonly needs: UnitNeed;
     }
   | { readonly host: string; readonly read: false; readonly reason: string };
@@ -40,6 +42,8 @@ export type Move =
   | { readonly kind: 'undrain'; readonly host: string }
   /** Bring these into the running group, side by side. */
   | { readonly kind: 'join'; readonly hosts: readonly string[] }
+  /** All members were stopped when their service left the spec: they start together, with their data. */
+  | { readonly kind: 'resume'; readonly hosts: readonly string[] }
   | { readonly kind: 'restart'; readonly host: string }
   /** Something about the units that stops nothing: enabling, a reload. */
   | { readonly kind: 'adjust'; readonly hosts: readonly string[] }
@@ -93,6 +97,8 @@ function startQuorum(group: GroupShape, views: readonly MemberView[]): Move {
       'Nothing was started, so nothing is lost. Bring the host back and run the same command again; when it is lost for good, see `hastack recover --dry-run`.',
     );
   }
+  if (group.limit === undefined && traces.length > 0 && views.every((view) => view.read && view.retired === true))
+    return { kind: 'resume', hosts: views.map(({ host }) => host) };
   const goesOn = views.every((view) => view.read && view.forming);
   if (traces.length > 0 && !goesOn) {
     const held = traces.map((view) => `${view.host} (${view.read ? view.state.detail : ''})`).join(', ');

@@ -6,7 +6,7 @@ import type { Session } from '../remote/transport.ts';
 import { kindOf } from './context.ts';
 import type { AnyKind, Connections, EngineContext } from './context.ts';
 import type { DesiredState } from './desired.ts';
-import { markName, parseMarks, readMarks } from './marks.ts';
+import { markName, parseMarks, readMarks, retiredMarks } from './marks.ts';
 import { onHosts } from './parallel.ts';
 import { fullDesired } from './readings.ts';
 import type { ClusterReadings, MemberReading, ResourceReadings } from './readings.ts';
@@ -214,6 +214,7 @@ function parseMember(
       state: group.parse(host, result.stdout),
       forming: marks.has(markName('forming', group.id)),
       drained: marks.has(markName('drained', group.id)),
+      ...(retiredMarks(group).some((name) => marks.has(markName('retired', name))) && { retired: true }),
     };
   } catch (error) {
     return { read: false, reason: `cannot be understood: ${(error as Error).message}` };

@@ -9,7 +9,13 @@ import type { LeftBehind } from './left-behind.ts';
 import type { Misplaced } from './made-for.ts';
 
 export type MemberReading =
-  | { readonly read: true; readonly state: MemberState; readonly forming: boolean; readonly drained: boolean }
+  | {
+      readonly read: true;
+      readonly state: MemberState;
+      readonly forming: boolean;
+      readonly drained: boolean;
+      readonly retired?: true;
+    }
   | { readonly read: false; readonly reason: string };
 
 export type ResourceReadings = ReadonlyMap<ResourceId, Reading<unknown>>;

@@ -121,6 +121,11 @@ mv -T ${STEPS} ${DIRECTORY}/kept && mkdir ${STEPS} && rm -rf ${DIRECTORY}/kept
 `;
 }
 
+/** For the script of a change: goes to where its `undo` has kept the earlier state. */
+export function enterUndoStep(id: ResourceId): string {
+  return `cd ${STEPS}/*.${quote(encodeURIComponent(id))}`;
+}
+
 /** Keeps nothing. */
 export function waitScript(): string {
   return `[ -n "$(ls ${STEPS})" ] && exit ${WAITS}; exit ${TAKEN_BACK}`;
@@ -136,7 +141,7 @@ export function parseUnconfirmed(output: string): ReadonlySet<ResourceId> {
   return new Set(names.map((name) => decodeURIComponent(name.slice(name.indexOf('.') + 1))));
 }
 
-/** Writes a file unless it is there already. */
+/** Writes a file unless it is there already. Synced: after a power cut, the boot depends on it. */
 function put(path: string, text: string): string {
-  return `if ! printf %s ${quote(text)} | cmp -s - ${path}; then (umask 022; printf %s ${quote(text)} >${path}.new); mv -f ${path}.new ${path}; changed=yes; fi`;
+  return `if ! printf %s ${quote(text)} | cmp -s - ${path}; then (umask 022; printf %s ${quote(text)} >${path}.new); sync ${path}.new; mv -f ${path}.new ${path}; changed=yes; fi`;
 }

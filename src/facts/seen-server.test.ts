@@ -42,11 +42,18 @@ describe('servers that are there', () => {
     });
   });
 
+  it('share their NIC with the instances when they have no other', () => {
+    const cards = [{ name: 'enp1s0', up: true, addresses: ['10.10.1.11/24'] }];
+    const { answers, notes } = answersOf([{ ...server(1), cards }]);
+    expect(answers).toMatchObject({ interface: 'enp1s0', externalInterface: 'enp1s0' });
+    expect(notes).toEqual([expect.stringContaining('instances share enp1s0')]);
+  });
+
   it('say what they do not agree on', () => {
     const odd = server(3, { cards: [{ name: 'enp5s0', up: true, addresses: ['10.10.1.13/24'] }], emptyDisks: 0, name: 'node1', board: true }); // prettier-ignore
     const { answers, notes } = answersOf([server(1), server(2), odd]);
-    expect(answers).toMatchObject({ names: 'node1, node2, srv3', interface: 'eno1', data: 'none', external: 'none', disks: 'file' });
-    expect(notes.join('\n')).toMatch(/interfaces: \{ management: enp5s0 \}[^]*no empty disk/);
+    expect(answers).toMatchObject({ names: 'node1, node2, srv3', interface: 'eno1', data: 'none', externalInterface: 'eno1', disks: 'file' });
+    expect(notes.join('\n')).toMatch(/interfaces: \{ management: enp5s0, external: enp5s0 \}[^]*no empty disk/);
     expect(answersOf([server(1), server(2, { address: '10.9.9.9', routed: 'bond0' })]).notes[0]).toMatch(/different networks/);
   }); // prettier-ignore
 

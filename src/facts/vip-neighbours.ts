@@ -1,6 +1,7 @@
 // Whether somebody already answers for a VIP: a datagram to it makes the kernel ask for its hardware address, and
 // the neighbour table shows who claimed it. arping need not be installed. Manuals: ip-neighbour(8), arp(7).
-import { sh } from '../remote/shell.ts';
+import { raw, sh } from '../remote/shell.ts';
+import { deviceWord } from './device.ts';
 import type { FactRequest, Gatherer } from './gatherer.ts';
 import { END, linesOf, wholeLines } from './gatherer.ts';
 
@@ -42,7 +43,7 @@ export const vipNeighbours: Gatherer<readonly VipNeighbour[]> = {
 
 function asks({ cluster, host }: FactRequest): readonly string[] {
   return cluster.vips.flatMap(({ name, network, address }) => {
-    const device = host.addresses[network] === undefined ? undefined : host.interfaces[network];
-    return device === undefined ? [] : [sh`ask ${name} ${device} ${address} &`];
+    const device = deviceWord(host, network);
+    return device === undefined ? [] : [sh`ask ${name} ${raw(device)} ${address} &`];
   });
 }

@@ -1,7 +1,8 @@
 // Who speaks VRRP on the networks of the VIPs: adverts are listened to for two seconds on a raw socket, multicast
 // and unicast. Keepalived and routers send one per second or more often unless told otherwise.
 // Manuals: RFC 9568 (VRRP), raw(7), ip(7) IP_ADD_MEMBERSHIP. IPv4 only: elsewhere nothing is heard.
-import { sh } from '../remote/shell.ts';
+import { quote } from '../remote/shell.ts';
+import { deviceWord } from './device.ts';
 import type { FactRequest, Gatherer } from './gatherer.ts';
 import { END, linesOf, wholeLines } from './gatherer.ts';
 
@@ -39,7 +40,7 @@ print "advert $_\n" for sort keys %seen;`;
 
 export const vrrp: Gatherer<readonly VrrpAdvert[]> = {
   read: (request) => ({
-    text: `${sh`perl - ${LISTEN_SECONDS} ${places(request)}`} <<'PROGRAM' || exit 1\n${PROGRAM}\nPROGRAM\necho ${END}\n`,
+    text: `perl - ${LISTEN_SECONDS} ${places(request).join(' ')} <<'PROGRAM' || exit 1\n${PROGRAM}\nPROGRAM\necho ${END}\n`,
     timeout: 15,
   }),
   parse: (output) =>
@@ -49,10 +50,13 @@ export const vrrp: Gatherer<readonly VrrpAdvert[]> = {
     }),
 };
 
+/** Words of shell. */
 function places({ cluster, host }: FactRequest): readonly string[] {
   return [...new Set(cluster.vips.map((vip) => vip.network))].flatMap((network) => {
     const own = host.addresses[network];
-    const device = host.interfaces[network];
-    return own === undefined || own.includes(':') || device === undefined ? [] : [[network, device, own].join(',')];
+    const device = deviceWord(host, network);
+    return own === undefined || own.includes(':') || device === undefined
+      ? []
+      : [[quote(network), device, quote(own)].join(',')];
   });
 }

@@ -8,6 +8,7 @@ import type { Vitals, VitalsRequest } from '../doctor/live/vitals.ts';
 import { asUnit } from '../engine/config-hash.ts';
 import type { DesiredStep } from '../engine/desired.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
+import { uplinksOf } from '../model/host-links.ts';
 import { HastackError } from '../model/error.ts';
 import { fullUnitName } from '../model/unit.ts';
 import { hostContext } from '../phases/context.ts';
@@ -74,7 +75,7 @@ function requestFor(cluster: Cluster, components: readonly LiveComponent[], host
   const others = cluster.hosts.filter((each) => each !== host);
   return {
     units: [...new Set(components.flatMap(({ units }) => units.get(host.name) ?? []))],
-    interfaces: networks.flatMap((network) => host.interfaces[network] ?? []),
+    interfaces: networks.flatMap((network) => uplinksOf(host)[network] ?? []),
     peers: networks.flatMap((network) => others.flatMap(({ addresses }) => addresses[network] ?? []).slice(0, PEERS)),
   };
 }

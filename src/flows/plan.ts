@@ -5,11 +5,13 @@ import { planCluster, planReady } from '../engine/plan.ts';
 import type { PlannedCluster } from '../engine/plan.ts';
 import { cloudWorkOf, lookAtCloud } from '../phases/cloud-objects.ts';
 import type { PlannedCloud } from '../phases/cloud-objects.ts';
+import { databaseMoveRefusals } from '../phases/database-move.ts';
 import { desiredOf } from '../phases/desired.ts';
 import { NO_RENEWAL, WHAT_IS_DUE, identityWish, keptIdentity } from '../phases/identity.ts';
 import { ldapRefusals } from '../phases/ldap-change.ts';
 import { stateElsewhere, stateIsElsewhere } from '../phases/missing-state.ts';
 import { observe } from '../phases/observation.ts';
+import { networkRefusals } from '../phases/network-change.ts';
 import { removedHostRefusals } from '../phases/removed-hosts.ts';
 import type { RunInput } from '../phases/run.ts';
 import { resourceKinds } from '../resources/registry.ts';
@@ -36,7 +38,9 @@ export async function planFlow(input: RunInput): Promise<PlanResult> {
       read,
     );
     const ldap = await ldapRefusals({ cluster, sessions: connections.sessions, ...stop }, read);
-    const planned = { ...read, plan: { ...read.plan, refusals: [...read.plan.refusals, ...removed, ...ldap] } };
+    const network = await networkRefusals({ deployed, sessions: connections.sessions, ...stop }, read);
+    const refusals = [...read.plan.refusals, ...removed, ...ldap, ...network, ...databaseMoveRefusals(cluster, read)];
+    const planned = { ...read, plan: { ...read.plan, refusals } };
     emit(planReady(planned.plan));
     if (input.limit !== undefined) return planned;
     const work = cloudWorkOf({ input, context: { cluster, deployed, identity } });

@@ -8,7 +8,7 @@ import type { ActiveFault } from './fault-state.ts';
 import { digest } from './names.ts';
 import { batch, inLab, links } from './namespace.ts';
 import { processesRunning, signalProcess } from './processes.ts';
-import { type Nic, type Topology, nicOf } from './topology.ts';
+import { type Nic, type Topology, nicsOn } from './topology.ts';
 
 interface Detour {
   readonly nic: Nic;
@@ -29,8 +29,8 @@ export function detours(faults: readonly ActiveFault[], topology: Topology): Rea
   return new Map(
     faults.flatMap(({ fault }) => {
       if (fault.kind !== 'loss' || fault.delay === undefined) return [];
-      const nic = nicOf(topology, fault.host, fault.network);
-      return [[nic.link, { nic, delay: fault.delay, jitter: fault.jitter ?? 0 }] as const];
+      const { delay, jitter = 0 } = fault;
+      return nicsOn(topology, fault.host, fault.network).map((nic) => [nic.link, { nic, delay, jitter }] as const);
     }),
   );
 }

@@ -4,7 +4,7 @@
 import type { Lab } from './context.ts';
 import { readJson, writeWhole } from './context.ts';
 import { withLock } from './lock.ts';
-import { type Topology, nicOf } from './topology.ts';
+import { type Topology, nicsOn } from './topology.ts';
 
 /** The operator's end of the networks, as a member of a partition. */
 export const OUTSIDE = 'outside';
@@ -60,6 +60,8 @@ export async function changeFaults(
 /** The cables that are pulled. */
 export function cutLinks(faults: readonly ActiveFault[], topology: Topology): ReadonlySet<string> {
   return new Set(
-    faults.flatMap(({ fault }) => (fault.kind === 'cut' ? [nicOf(topology, fault.host, fault.network).link] : [])),
+    faults.flatMap(({ fault }) =>
+      fault.kind === 'cut' ? nicsOn(topology, fault.host, fault.network).map(({ link }) => link) : [],
+    ),
   );
 }

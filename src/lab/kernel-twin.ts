@@ -77,7 +77,9 @@ export function kernelProgram(twin: Twin, nics: readonly Nic[], { memoryMiB, pro
   const consoles = ['con=null', 'con0=null,fd:1', 'console=tty0', 'quiet', 'systemd.show_status=yes'];
   const masks = MASKED.map((unit) => `systemd.mask=${unit}`);
   const disks = ['ubd0=/run/disk', 'ubd1=/run/spare', 'ubd2r=/run/image'];
-  const parameters = [`mem=${memoryMiB}M`, 'seccomp=auto', ...root, ...disks, ...cards, ...consoles, ...masks];
+  // Without the last one the driver makes a bond0 of its own.
+  const kernel = [`mem=${memoryMiB}M`, 'seccomp=auto', 'bonding.max_bonds=0'];
+  const parameters = [...kernel, ...root, ...disks, ...cards, ...consoles, ...masks];
   return [...isolated, 'sh', '-eu', '-c', ENTER_SCRIPT, 'enter', twin.paths.merged, String(processor), ...parameters];
 }
 

@@ -3,7 +3,7 @@
 // Manual: nft(8), bridge family; `numgen random`.
 import { detourLinks, detours } from './delay.ts';
 import { type ActiveFault, type Fault, OUTSIDE } from './fault-state.ts';
-import { type Nic, type Topology, nicOf } from './topology.ts';
+import { type Nic, type Topology, nicsOn } from './topology.ts';
 
 const FAULT_TABLE = 'hastack_faults';
 
@@ -45,21 +45,21 @@ function rulesOf(fault: Fault, wires: Wires): readonly Rule[] {
     const family = fault.address.includes(':') ? 'ip6' : 'ip';
     return [{ chain: 'input', text: `${family} daddr ${fault.address} tcp dport ${fault.port} drop` }];
   }
-  if (fault.kind === 'cut') return linkRules(nicOf(wires.topology, fault.host, fault.network), 'drop');
+  if (fault.kind === 'cut') return linkRules(nicsOn(wires.topology, fault.host, fault.network), 'drop');
   if (fault.kind === 'loss' && fault.percent > 0) {
     const lossy = `numgen random mod 10000 < ${Math.round(fault.percent * 100)} drop`;
-    return linkRules(nicOf(wires.topology, fault.host, fault.network), lossy);
+    return linkRules(nicsOn(wires.topology, fault.host, fault.network), lossy);
   }
   return []; // see delay.ts for delays
 }
 
-function linkRules({ link }: Nic, statement: string): readonly Rule[] {
-  return [
+function linkRules(nics: readonly Nic[], statement: string): readonly Rule[] {
+  return nics.flatMap(({ link }): readonly Rule[] => [
     { chain: 'forward', text: `iifname "${link}" ${statement}` },
     { chain: 'forward', text: `oifname "${link}" ${statement}` },
     { chain: 'input', text: `iifname "${link}" ${statement}` },
     { chain: 'output', text: `oifname "${link}" ${statement}` },
-  ];
+  ]);
 }
 
 function dropRules(

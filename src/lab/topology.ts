@@ -1,11 +1,13 @@
 // The wires of a lab, computed from the cluster. Pure.
 // Networks that share an interface on some host, or their addresses, are one segment: one bridge. Each segment has a vantage: an
 // address of the operator on every network, the highest one that the spec leaves free.
+// Where hastack configures the links, a twin gets the NICs below them, as a server has them after its installation.
 // BMC addresses that lie in a network are put on its bridge, others on the loopback; twins reach those by a
 // route through the vantage, as real hosts would through their gateway.
 import ipaddr from 'ipaddr.js';
 import type { Cluster, Host, Network } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
+import { isTagged, nicsBelow } from '../model/host-links.ts';
 import { INTERFACE_NAME_MAX, bridgeName, linkName, pinnedMac } from './names.ts';
 
 export interface Vantage {
@@ -80,6 +82,11 @@ export function nicOf(topology: Topology, host: string, network: string): Nic {
   });
 }
 
+/** More than one where the network is on a bond. */
+export function nicsOn(topology: Topology, host: string, network: string): readonly Nic[] {
+  return topology.nics.filter((each) => each.host === host && each.networks.includes(network));
+}
+
 function networkNamed(cluster: Cluster, name: string): Network {
   const network = cluster.networks.find((each) => each.name === name);
   if (network === undefined) throw unknownNetwork(cluster, name);
@@ -140,20 +147,23 @@ function nicsOf(cluster: Cluster, host: Host, segments: readonly Segment[]): rea
       bridge: on.bridge,
       mtu: on.mtu,
       networks,
-      addresses: cluster.networks.flatMap((network) => hostAddress(host, network, networks)),
+      addresses: cluster.networks.flatMap((network) => hostAddress(host, network, name)),
     };
   });
 }
 
 function networksByInterface(host: Host): ReadonlyMap<string, readonly string[]> {
   const map = new Map<string, readonly string[]>();
-  for (const [network, name] of Object.entries(host.interfaces)) map.set(name, [...(map.get(name) ?? []), network]);
+  for (const [network, name] of Object.entries(host.interfaces))
+    for (const nic of nicsBelow(host, name)) map.set(nic, [...(map.get(nic) ?? []), network]);
   return map;
 }
 
-function hostAddress(host: Host, network: Network, networks: readonly string[]): readonly string[] {
+/** On the first NIC of a bond; that of a VLAN comes with the deployment. */
+function hostAddress(host: Host, network: Network, nic: string): readonly string[] {
   const address = host.addresses[network.name];
-  if (address === undefined || !networks.includes(network.name)) return [];
+  const [first] = nicsBelow(host, host.interfaces[network.name] ?? '');
+  if (address === undefined || first !== nic || isTagged(host, network.name)) return [];
   return [`${address}/${ipaddr.parseCIDR(network.cidr)[1]}`];
 }
 

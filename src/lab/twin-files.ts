@@ -3,6 +3,7 @@
 // disk is the twin's own, as a server's is. Manuals: systemd.network(5), sshd_config(5), machine-id(5).
 import { outermost } from '../lib/cidr.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
+import { bondsOf } from '../model/host-links.ts';
 import { fullUnitName, HELD_DIRECTORY, HOLD_LINES, holdPath } from '../model/unit.ts';
 import { sh } from '../remote/shell.ts';
 import type { Nic, Topology } from './topology.ts';
@@ -49,7 +50,7 @@ export function twinFiles(
 export function addBmcRoutes(cluster: Cluster, host: Host, topology: Topology): string {
   const steps = bmcRoutes(cluster, host, topology).flatMap(({ network, destination, gateway }) =>
     topology.nics
-      .filter((nic) => nic.host === host.name && nic.networks.includes(network))
+      .filter((nic) => nic.host === host.name && nic.networks.includes(network) && nic.addresses.length > 0)
       .map(
         (nic) => sh`if ! grep -qxF ${`Destination=${destination}`} ${networkPath(nic)}; then
   ip route replace ${destination} via ${gateway} dev ${nic.interface} proto static onlink
@@ -65,8 +66,10 @@ function networkPath(nic: Nic): string {
 }
 
 function networkFiles(host: Host, topology: Topology, routes: readonly Route[]): readonly TwinFile[] {
+  // A bond's other NICs stay down, as after an installation. Else they would answer ARP for the address of the first.
+  const bonded = new Set(Object.values(bondsOf(host)).flatMap(({ nics }) => nics));
   return topology.nics
-    .filter((nic) => nic.host === host.name)
+    .filter((nic) => nic.host === host.name && (nic.addresses.length > 0 || !bonded.has(nic.interface)))
     .map((nic) => {
       const lines = [
         '[Match]',
@@ -85,7 +88,7 @@ function networkFiles(host: Host, topology: Topology, routes: readonly Route[]):
         'IPv6AcceptRA=no',
         ...nic.addresses.map((address) => `Address=${address}`),
         ...routes
-          .filter((route) => nic.networks.includes(route.network))
+          .filter((route) => nic.networks.includes(route.network) && nic.addresses.length > 0)
           .flatMap((route) => ['', '[Route]', `Destination=${route.destination}`, `Gateway=${route.gateway}`]),
       ];
       return text(networkPath(nic), `${lines.join('\n')}\n`);

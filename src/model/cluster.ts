@@ -7,6 +7,7 @@ import type { Ldap } from './ldap.ts';
 import type { Capability } from './capability.ts';
 import type { ExistingCeph } from './ceph.ts';
 import type { DiskChoice } from './disks.ts';
+import type { HostLink } from './host-links.ts';
 
 export const ROLES = [
   'control',
@@ -85,6 +86,8 @@ export interface Host {
   readonly addresses: Readonly<Record<string, string>>;
   /** Interface by network name, for every network the host has an address or a bridge on. */
   readonly interfaces: Readonly<Record<string, string>>;
+  /** The interfaces that hastack configures; absent: the operator does. */
+  readonly links?: readonly HostLink[];
   readonly bmc?: Bmc;
   /** It has a watchdog, which may reset it when the cluster has lost it. */
   readonly watchdog?: true;
@@ -148,6 +151,8 @@ export interface LabOptions {
   readonly diskMiB?: number;
   /** Hosts whose twins have a kernel of their own, besides those of components that need it. */
   readonly ownKernel?: readonly string[];
+  /** The existing Ceph runs inside the lab. */
+  readonly existingCeph?: boolean;
   /** Options for twins only. */
   readonly overrides?: FileOverrides;
 }
@@ -179,6 +184,7 @@ export interface Cluster {
   readonly apt: AptOptions;
   readonly tls: TlsOptions;
   readonly firewall: 'managed' | 'none';
+  readonly tuned?: true;
   readonly dns: readonly string[];
   readonly ntp: readonly string[];
   /** age recipients that may read secrets and state. */

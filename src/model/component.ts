@@ -4,6 +4,7 @@ import type { AuthorityContribution } from './authority.ts';
 import type { Backup, NamedBackup } from './backup.ts';
 import type { CephClient } from './ceph.ts';
 import type { Cluster, Host, NetworkUse, Role } from './cluster.ts';
+import type { Departure, Leaving } from './departure.ts';
 import type { ComponentRule, FailureRule } from './failure.ts';
 import type { MemberGroup } from './member-group.ts';
 import type { Recovery } from './recovery.ts';
@@ -344,6 +345,8 @@ export interface Component {
    * `recovery` does. Nothing of it may touch the data of the others.
    */
   readonly replacement?: (ctx: ClusterContext, host: string) => Recovery;
+  /** What `host remove` does for it, besides stopping its units. */
+  readonly departure?: (ctx: ClusterContext, leaving: Leaving) => Departure;
   readonly hosted?: Hosted;
   /** What of it belongs into a backup of the cluster, and how it is brought back. */
   readonly backup?: (ctx: ClusterContext) => Backup;

@@ -73,6 +73,8 @@ export interface FailureRule {
   readonly pinned?: { readonly hosts: readonly string[]; readonly why: string; readonly improve: string } | undefined;
   /** By host: it counts as isolated when it loses all of these networks, unless they are all down for every host. */
   readonly heartbeats?: ReadonlyMap<string, readonly NetworkUse[]>;
+  /** Hosts that count as isolated even then: they reset themselves. */
+  readonly resetByOutage?: readonly string[];
   /** Replaces the generic explanation when too few members are left. */
   readonly whenAllLost?: string;
   /** It describes a deployed service that has no rule in a component. A promise that depends on it can be broken in

@@ -3,6 +3,8 @@
 // again just before it is deleted, and its own fields must name the expected owner. If they do not, or are missing,
 // the call rejects with NotOwned and nothing has changed.
 import { isStatus } from './api-error.ts';
+import { HOST_RECORDS, listHostRecords } from './host-records.ts';
+import type { HostRecord } from './host-records.ts';
 import { OWNED_KINDS } from './owned-kinds.ts';
 import type { ApiObject, OwnedKind } from './owned-kinds.ts';
 import { listAll } from './pages.ts';
@@ -130,6 +132,17 @@ export async function removeContainer(
     await session.request('object', { method: 'DELETE', path: pathOf(name, object.name), signal });
   }
   await session.request('object', { method: 'DELETE', path, signal });
+}
+
+/** Of a host that is removed. The record is read again first, and must be that host's. Nova refuses while it has instances. */
+export async function removeHostRecord(session: Session, { kind, id, host }: HostRecord): Promise<void> {
+  if (!(await listHostRecords(session, kind, host)).some((each) => each.id === id)) return;
+  const { service, key: _key, path, ...version } = HOST_RECORDS[kind];
+  try {
+    await session.request(service, { method: 'DELETE', path: `${path}${pathOf(id)}`, ...version });
+  } catch (error) {
+    if (!isStatus(error, 404)) throw error;
+  }
 }
 
 /** What has neither an owner field nor a place for a mark, and holds no data. */

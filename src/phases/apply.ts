@@ -6,8 +6,10 @@ import type { Connections, EngineContext } from '../engine/context.ts';
 import { planCluster, planReady } from '../engine/plan.ts';
 import type { PlannedCluster } from '../engine/plan.ts';
 import { lockCluster } from './cluster-lock.ts';
+import { requireDatabaseStays } from './database-move.ts';
 import { requireOwnBmcs } from './fencing.ts';
 import { requireSafeLdapChange } from './ldap-change.ts';
+import { requireDrainedHosts } from './network-change.ts';
 import { requireRemovedHostsEmpty } from './removed-hosts.ts';
 import type { Run } from './run.ts';
 import { copyState } from './state-copy.ts';
@@ -31,6 +33,8 @@ export async function applyPhase(
   if (first.plan.changes.length > 0) {
     await requireRemovedHostsEmpty({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
     await requireSafeLdapChange({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
+    await requireDrainedHosts({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
+    requireDatabaseStays(run.context.cluster, first);
     await requireWayIn(run, connections.sessions);
     await requireOwnBmcs(run, connections.sessions);
   }

@@ -14,6 +14,7 @@ import type { ContextInput, Deployed, Identity } from './context.ts';
 import { keptIdentity } from './identity.ts';
 import type { IdentityWish } from './identity.ts';
 import { underManager } from './managed-units.ts';
+import { withRetired } from './retired.ts';
 
 /** The components of this cluster, with the one that installs everybody's packages. */
 export function clusterComponents(cluster: Cluster, registry: readonly Component[]): readonly Deployed[] {
@@ -60,7 +61,8 @@ function demandOf(deployed: readonly Deployed[], host: string): PackageDemand {
 export function desiredOf(wish: IdentityWish, identity: Identity, limit: readonly string[] | undefined): DesiredState {
   const { cluster, deployed } = wish;
   const fingerprint = desiredHash(desiredState(cluster, deployed, keptIdentity(wish)), resourceKinds);
-  return limitTo({ ...desiredState(cluster, deployed, identity), fingerprint }, limit);
+  const state = withRetired({ cluster, deployed, identity }, desiredState(cluster, deployed, identity), limit);
+  return limitTo({ ...state, fingerprint }, limit);
 }
 
 export function desiredState(cluster: Cluster, deployed: readonly Deployed[], identity: Identity): DesiredState {

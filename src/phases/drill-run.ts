@@ -121,8 +121,10 @@ function unitsOf(run: Run): readonly string[] {
   return [...new Set(run.context.deployed.flatMap(({ component }) => component.units ?? []))];
 }
 
+/** Where users reach Keystone, which may have a VIP of its own. */
 function vipOf(run: Run) {
-  const vip = run.input.cluster.vips.find(({ name }) => name === PROBED_VIP);
+  const probed = clusterContext(run.context).vipOf('keystone', PROBED_VIP);
+  const vip = run.input.cluster.vips.find(({ name }) => name === probed);
   if (vip !== undefined) return vip;
   throw new HastackError({
     code: 'refused',

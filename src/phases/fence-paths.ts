@@ -22,8 +22,9 @@ export async function fencePathsFrom(
   const from = session.host;
   const hostsOf = (id: string): Deployed['hosts'] => deployed.find(({ component }) => component.id === id)?.hosts ?? [];
   const members = hostsOf('pacemaker');
-  if (!members.some(({ name }) => name === from) || !members.every(hasBoard)) return [];
-  return fencePathsTo(session, [...members, ...hostsOf('pacemaker-remote')], signal);
+  const byBmc = hostsOf('sbd').length > 0 ? [] : members;
+  if (!members.some(({ name }) => name === from) || !byBmc.every(hasBoard)) return [];
+  return fencePathsTo(session, [...byBmc, ...hostsOf('pacemaker-remote')], signal);
 }
 
 export async function fencePathsTo(

@@ -2,7 +2,7 @@
 // member gets an answer from its BMC with the real fence agent. No power is switched.
 import type { FencePath } from '../checks/check.ts';
 import { ASK_CLUSTER, parseClusterState } from '../components/pacemaker/cluster-state.ts';
-import { fenceDevices } from '../components/pacemaker/fencing.ts';
+import { canBeFenced, fenceDevices } from '../components/pacemaker/fencing.ts';
 import { listed } from '../lib/text.ts';
 import { identityFix } from '../model/bmc-identity.ts';
 import { HastackError } from '../model/error.ts';
@@ -45,7 +45,7 @@ export async function requireFencing({ context, engine }: Run, sessions: Session
   const ctx = clusterContext(context);
   const fenced = fenceDevices(ctx).hosts;
   const nodes = [...ctx.members('pacemaker'), ...ctx.members('pacemaker-remote')];
-  const unfenced = nodes.map(({ name }) => name).filter((name) => !fenced.has(name));
+  const unfenced = nodes.map(({ name }) => name).filter((name) => !canBeFenced(ctx, name));
   if (unfenced.length > 0) {
     const message = `fencing is off for ${listed(unfenced)}: each of them and every controller needs a bmc and its password (hastack state bmc)`;
     engine.emit({ event: 'warning', message });

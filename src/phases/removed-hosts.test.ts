@@ -33,7 +33,7 @@ it('refuses a removed host with instances, also when only one controller answers
   await expect(guard(MANAGED + OLD, { ctl3: 'cmp1\t7\nold\t2\n' })).rejects.toMatchObject({
     code: 'refused',
     message: 'old is no longer in the spec but still has 2 instances. Nothing was changed.',
-    hint: expect.stringContaining('hastack maintenance old'),
+    hint: expect.stringContaining('hastack host remove old'),
   });
 });
 

@@ -1,4 +1,4 @@
-// Refuses a plan that drops a host which still has instances, volumes or OSDs: it would lose its fencing and its firewall rules.
+// Refuses a plan that drops a host which still has instances, volumes, OSDs or a quorum member: it would lose its fencing and its firewall rules.
 // Removed hosts are those that the managed /etc/hosts names and the spec does not, so other plans cost no extra request, and
 // hosts that hastack never managed are ignored. A service that does not answer gives a warning: it may not be deployed yet.
 import { HOSTS_FILE } from '../components/base/hosts-file.ts';
@@ -26,7 +26,7 @@ export async function requireRemovedHostsEmpty(inquiry: Inquiry, planned: Planne
   throw new HastackError({
     code: 'refused',
     message: `${refusals.map(({ reason }) => reason).join('; ')}. Nothing was changed.`,
-    hint: refusals.map(({ hint }) => hint).join(' '),
+    hint: [...new Set(refusals.map(({ hint }) => hint))].join(' '),
   });
 }
 

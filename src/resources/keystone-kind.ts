@@ -17,6 +17,7 @@ export const keystoneKind: ResourceKind<KeystoneDesired, KeystoneState> = {
   read: (items) => ({ text: readScript(items), timeout: 120 }),
   parse: parseStates,
   diff(desired, reading) {
+    if (desired.type === 'retired-service') return retirement(reading);
     if (!reading.known) return { action: 'create', reason: reading.reason };
     if (reading.state.present === undefined) return { action: 'create', reason: 'missing' };
     return compare(desired, reading.state.present);
@@ -92,6 +93,12 @@ function parseBlock(block: string, count: number): readonly KeystoneState[] | st
   return states.map((state: unknown) =>
     state === null ? {} : { present: state as Readonly<Record<string, unknown>> },
   );
+}
+
+/** Nothing is deleted on a guess: a Keystone that does not answer is read again when the run has started it. */
+function retirement(reading: Reading<KeystoneState>): Difference | undefined {
+  const urls = reading.known ? reading.state.present?.['urls'] : undefined;
+  return Array.isArray(urls) ? { action: 'delete', reason: `no longer in the spec: ${urls.join(', ')}` } : undefined;
 }
 
 function compare(desired: KeystoneDesired, present: Readonly<Record<string, unknown>>): Difference | undefined {

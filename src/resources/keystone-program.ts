@@ -131,6 +131,27 @@ def endpoints(api, item):
             and each["interface"] == item["interface"] and each["region_id"] == item["region"]]
 
 
+def retired(api, item):
+    """The endpoints that lead to the cluster's own balancers. Those of another region or deployment are not hastack's."""
+    owners = [each["id"] for each in api.find("services")
+              if each["type"] == item["serviceType"] and each.get("name") == item["name"]]
+    user = owners and owned(api, "users", item["user"], api.auth["domain"])
+    if not user or not exempt(user):
+        return []
+    places = ["%s:%d" % ("[%s]" % host if ":" in host else host, item["port"]) for host in item["hosts"]]
+    return [each for each in api.find("endpoints") if each["service_id"] in owners
+            and each["region_id"] == item["region"] and urllib.parse.urlsplit(each["url"]).netloc in places]
+
+
+def retire(api, item):
+    ours = retired(api, item)
+    shared = {each["service_id"] for each in api.find("endpoints") if each not in ours}
+    # Keystone deletes a service's endpoints with it.
+    paths = {"/endpoints/" + each["id"] if each["service_id"] in shared else "/services/" + each["service_id"] for each in ours}
+    for path in sorted(paths):
+        api.change("DELETE", path)
+
+
 def scope(api, item):
     """Filter of role_assignments, and the path under which roles of the scope are."""
     wanted = item["scope"]
@@ -176,6 +197,9 @@ def state(api, item):
     if kind == "service":
         found = service(api, item, item["name"])
         return found and {key: found.get(key) for key in ("name", "description", "enabled")}
+    if kind == "retired-service":
+        urls = sorted({each["url"] for each in retired(api, item)})
+        return {"urls": urls} if urls else None
     if kind == "endpoint":
         found = endpoints(api, item)
         return found and {"url": found[0]["url"], "enabled": found[0]["enabled"], "count": len(found)} or None
@@ -240,6 +264,8 @@ def apply(api, item):
     kind = item["type"]
     if kind == "service":
         save(api, "services", service(api, item, item["name"]), described(item, type=item["serviceType"], name=item["name"]))
+    elif kind == "retired-service":
+        retire(api, item)
     elif kind == "endpoint":
         apply_endpoint(api, item)
     elif kind == "domain":

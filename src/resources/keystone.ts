@@ -27,6 +27,18 @@ export interface KeystoneServiceDesired extends Common {
   readonly description?: string;
 }
 
+/** Of a service that has left the spec: no endpoint at these hosts and this port. The entry goes with its last endpoint. */
+export interface KeystoneRetiredServiceDesired extends Common {
+  readonly type: 'retired-service';
+  readonly serviceType: string;
+  readonly name: string;
+  /** The account that hastack made for it. Without that, the entry is somebody else's. */
+  readonly user: string;
+  readonly region: string;
+  readonly hosts: readonly string[];
+  readonly port: number;
+}
+
 export interface KeystoneEndpointDesired extends Common {
   readonly type: 'endpoint';
   readonly serviceType: string;
@@ -77,6 +89,7 @@ export type KeystoneScope =
 
 export type KeystoneDesired =
   | KeystoneServiceDesired
+  | KeystoneRetiredServiceDesired
   | KeystoneEndpointDesired
   | KeystoneDomainDesired
   | KeystoneProjectDesired
@@ -86,6 +99,12 @@ export type KeystoneDesired =
 
 export function keystoneService(options: Omit<KeystoneServiceDesired, 'type'>): Resource<KeystoneDesired> {
   return resource(`service:${options.serviceType}`, { type: 'service', ...options });
+}
+
+export function keystoneRetiredService(
+  options: Omit<KeystoneRetiredServiceDesired, 'type'>,
+): Resource<KeystoneDesired> {
+  return resource(`retired-service:${options.serviceType}:${options.user}`, { type: 'retired-service', ...options });
 }
 
 /** The region is made when it is missing. */

@@ -10,6 +10,7 @@ import { grouped } from '../lib/grouped.ts';
 import { hostsWithRole } from '../model/cluster.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import type { EvacuationOutcome } from '../model/evacuation.ts';
+import { selfFencingHosts } from '../model/self-fencing.ts';
 import type { CloudInstance } from '../openstack/instances.ts';
 import { EvacuationPredictor } from '../simulate/evacuation.ts';
 import type { Cloud } from './cloud.ts';
@@ -49,7 +50,12 @@ export async function predictEvacuation(
     const ifLost = reachable.get(host.name)?.ifLost;
     if (ifLost === undefined) return [];
     const blocked = [...now.lost, ...ifLost].some((each) => each.capability === 'instance-survival' && isWhole(each));
-    const failure = { host: host.name, canFence: canFence(host, status), canEvacuate: !blocked, freeMemory };
+    const failure = {
+      host: host.name,
+      canFence: canFence(host, status, selfFencingHosts(cluster)),
+      canEvacuate: !blocked,
+      freeMemory,
+    };
     return [{ name: host.name, groups: groupsOf(predictor.predict(failure, byHost.get(host.name) ?? [])) }];
   });
   return { hosts, trouble };
@@ -60,8 +66,12 @@ function isEvacuable({ status, task }: CloudInstance): boolean {
 }
 
 /** By the spec until Pacemaker has answered. The check is absent while fencing is disabled. */
-function canFence({ name, bmc, watchdog }: Host, { pacemaker, checks, asking }: ClusterState['status']): boolean {
-  if (pacemaker === undefined || asking.includes(name)) return bmc !== undefined;
+function canFence(
+  { name, bmc, watchdog }: Host,
+  { pacemaker, checks, asking }: ClusterState['status'],
+  selfFencing: readonly string[],
+): boolean {
+  if (pacemaker === undefined || asking.includes(name)) return bmc !== undefined || selfFencing.includes(name);
   const check = checks.find((each) => each.host === name && each.name === FENCING_CHECK);
   return pacemaker.quorate && !pacemaker.maintenance && check !== undefined && (check.ok || watchdog === true);
 }

@@ -3,6 +3,8 @@
 // Redundant parts are legs: a host with `power: a+b` is dead when both feeds are; a network behind the switches
 // `switch-data: s1+s2` is cut when both are. Pure.
 import type { Cluster, Host } from '../model/cluster.ts';
+import { bondsOf, uplinkOf } from '../model/host-links.ts';
+import { selfFencingHosts } from '../model/self-fencing.ts';
 
 /** Bit numbers by name; the same on every host. */
 export type BitOf = (name: string) => bigint;
@@ -34,9 +36,15 @@ export function siblingVlans(cluster: Cluster, host: Host, network: string): rea
   );
 }
 
+export function isOnBond(host: Host, network: string): boolean {
+  const link = linkOf(host, network) ?? '';
+  return link.startsWith('bond') || Object.hasOwn(bondsOf(host), link);
+}
+
 /** `bond0` of `bond0.20`. */
-function linkOf({ interfaces }: Host, network: string): string | undefined {
-  return interfaces[network]?.replace(/(?:\.\d+)+$/, '');
+function linkOf(host: Host, network: string): string | undefined {
+  const name = host.interfaces[network];
+  return name === undefined ? undefined : uplinkOf(host, name).replace(/(?:\.\d+)+$/, '');
 }
 
 /** What any of its failures does to a host. All bits of a mask together have the effect; any mask suffices. */
@@ -44,6 +52,7 @@ export interface HostShape {
   readonly dead: readonly bigint[];
   readonly links: Readonly<Record<string, readonly bigint[]>>;
   readonly hasBmc: boolean;
+  readonly fencesItself: boolean;
 }
 
 export interface DomainLeg {
@@ -83,7 +92,7 @@ export function hostShape(cluster: Cluster, host: Host, bit: BitOf): HostShape {
     if (network === undefined) dead.push(mask);
     else for (const name of network === '' ? networks : [network]) links[name]?.push(mask);
   }
-  return { dead, links, hasBmc: host.bmc !== undefined };
+  return { dead, links, hasBmc: host.bmc !== undefined, fencesItself: selfFencingHosts(cluster).includes(host.name) };
 }
 
 /** The legs of every failure domain, over all hosts. */

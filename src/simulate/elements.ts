@@ -2,7 +2,7 @@
 // A name with a third or fourth part says how: `host/ctl1/isolated` lives without any network, and
 // `process/ctl1/keystone/frozen` is there and does not answer. Pure; the order is that of the spec.
 import type { Cluster, Host } from '../model/cluster.ts';
-import { bitAllocator, domainLegs, interfaceElement, siblingVlans } from './bits.ts';
+import { bitAllocator, domainLegs, interfaceElement, isOnBond, siblingVlans } from './bits.ts';
 import type { BitOf } from './bits.ts';
 import type { ModelNode } from './model.ts';
 
@@ -72,11 +72,7 @@ function hostElements({ cluster, nodes, bit }: Input, host: Host, index: number)
       .filter(({ name: network }) => host.interfaces[network] !== undefined)
       .filter(({ name: network }) => interfaceElement(cluster, host, network) === network)
       .map(({ name: network }) => ({
-        ...one(
-          `nic/${name}/${network}`,
-          host.interfaces[network]?.startsWith('bond') === true ? 'bond' : 'nic',
-          bit(`nic/${network}`),
-        ),
+        ...one(`nic/${name}/${network}`, isOnBond(host, network) ? 'bond' : 'nic', bit(`nic/${network}`)),
         aliases: siblingVlans(cluster, host, network).map((other) => `nic/${name}/${other}`),
       })),
     one(`disk/${name}/system`, 'disk', bit('disk')),

@@ -57,7 +57,8 @@ export function hostMasks(model: FailureModel, host: number): readonly MemberMas
       const besides = proxy === undefined ? [] : kindMasks(model, shape, proxy);
       const strands = strandMasks(model, shape, node);
       // A board without power answers nobody: a lost rack or feed cannot be confirmed through it.
-      const blind = shape.hasBmc ? [model.bit('bmc'), ...shape.dead.slice(1)] : [0n];
+      const byBmc = shape.hasBmc ? [model.bit('bmc'), ...shape.dead.slice(1)] : [0n];
+      const blind = shape.fencesItself ? [] : byBmc;
       return {
         node,
         own,
@@ -120,12 +121,14 @@ function isolationMasks(shape: HostShape, node: ModelNode, isolated: bigint): re
 
 /** An outage of whole networks hits every host alike and singles none out. */
 function heartbeatMasks({ cluster, shapes, bit }: FailureModel, host: number, node: ModelNode): readonly KindMasks[] {
-  const uses = node.rule.heartbeats?.get(cluster.hosts[host]?.name ?? '') ?? [];
+  const hostName = cluster.hosts[host]?.name ?? '';
+  const uses = node.rule.heartbeats?.get(hostName) ?? [];
   const networks = [...new Set(uses.flatMap((use) => cluster.uses[use] ?? []))];
   if (networks.length === 0) return [];
   const outage = networks.reduce((all, name) => all | bit(`network/${name}`), 0n);
   const masks = combinations(networks.map((name) => shapes[host]?.links[name] ?? []));
-  return [{ kind: 'host-isolated', masks: masks.filter((mask) => mask !== outage) }];
+  const resets = node.rule.resetByOutage?.includes(hostName) === true;
+  return [{ kind: 'host-isolated', masks: masks.filter((mask) => resets || mask !== outage) }];
 }
 
 /** Every combination of one way to cut each network. */

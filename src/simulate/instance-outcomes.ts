@@ -2,6 +2,7 @@
 // The spec gives neither host sizes nor placement, so any remaining compute host counts as having capacity. Pure.
 import { grouped } from '../lib/grouped.ts';
 import { hostsWithRole, serviceHosts } from '../model/cluster.ts';
+import { selfFencingHosts } from '../model/self-fencing.ts';
 import type { InstanceKind, InstanceOutcome } from '../model/simulation.ts';
 import { isWholeLoss } from './effect.ts';
 import { EvacuationPredictor, hasOptedOut } from './evacuation.ts';
@@ -38,13 +39,17 @@ export function instanceOutcomes(
     singles.flatMap(({ element, effects }) => (isWholeLoss(effects[survival]) ? element.name : [])),
   );
   const members = serviceHosts(cluster, 'pacemaker');
-  const fencingEnabled = cluster.hosts.every(({ name, bmc }) => bmc !== undefined || !members.includes(name));
+  const fenceable = new Set([
+    ...selfFencingHosts(cluster),
+    ...cluster.hosts.flatMap(({ name, bmc }) => (bmc === undefined ? [] : name)),
+  ]);
+  const fencingEnabled = members.every((name) => fenceable.has(name));
   const computes = hostsWithRole(cluster, 'compute');
   const freeMemory = new Map(computes.map(({ name }) => [name, Number.POSITIVE_INFINITY]));
   const predictor = new EvacuationPredictor(cluster);
   const rows = new Map<string, InstanceOutcome & { readonly failed: string[] }>();
-  for (const { name: host, bmc } of computes) {
-    const canFence = fencingEnabled && bmc !== undefined;
+  for (const { name: host } of computes) {
+    const canFence = fencingEnabled && fenceable.has(host);
     const failure = { host, canFence, canEvacuate: !fatal.has(`host/${host}`), freeMemory };
     for (const [{ kind }, outcome] of predictor.predict(failure, samples)) {
       const key = `${kind} ${outcome}`;

@@ -49,5 +49,11 @@ function shapeKey(model: FailureModel, nodes: readonly ModelNode[], host: number
   const ids = nodes.map(({ index, pinned, rule }) =>
     [index, pinned.has(host), rule.heartbeats?.get(hostName)?.join('+')].join(':'),
   );
-  return [ids.join(), shape?.dead.join('/'), links.toSorted().join(), String(shape?.hasBmc)].join(' ');
+  return [
+    ids.join(),
+    shape?.dead.join('/'),
+    links.toSorted().join(),
+    String(shape?.hasBmc),
+    String(shape?.fencesItself),
+  ].join(' ');
 }

@@ -2,6 +2,7 @@
 // Warnings: such a spec deploys.
 import type { Cluster } from '../model/cluster.ts';
 import type { Finding } from '../model/finding.ts';
+import { uplinksOf } from '../model/host-links.ts';
 import type { CloudFile } from './cloud/objects.ts';
 import type { ConfigEntry } from './config-entries.ts';
 import { entriesOf, own } from './lookup.ts';
@@ -26,7 +27,7 @@ function doubleTags({ spec, locate }: CloudFile, { hosts }: Cluster): readonly F
   ];
   return networks.flatMap(({ name, network: { physical, vlan }, above }): readonly Finding[] => {
     if (physical === undefined || vlan === undefined) return [];
-    const tagged = hosts.map((host) => own(host.interfaces, physical) ?? '').find((each) => VLAN_INTERFACE.test(each));
+    const tagged = hosts.map((host) => own(uplinksOf(host), physical) ?? '').find((each) => VLAN_INTERFACE.test(each));
     if (tagged === undefined) return [];
     return [
       {

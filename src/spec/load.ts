@@ -24,9 +24,9 @@ export interface LoadedSpec extends SpecCheck {
   readonly specFiles: ReadonlyMap<string, Uint8Array>;
 }
 
-/** `today`: from `courseDay`, for the warnings that depend on the date. */
-export async function loadSpec(path: string, today?: string): Promise<LoadedSpec> {
-  const text = decode(path, await read(path, 'the spec'));
+/** `today`: from `courseDay`, for the warnings that depend on the date. `edited`: read in place of the file's text. */
+export async function loadSpec(path: string, today?: string, edited?: string): Promise<LoadedSpec> {
+  const text = edited ?? decode(path, await read(path, 'the spec'));
   const check = await checkWithFiles(text, path);
   const { files: cloudFiles, findings, specFiles } = await loadCloud({ ...check, text }, path, today);
   return {

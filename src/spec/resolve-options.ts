@@ -72,6 +72,7 @@ function resolveLab(lab: ClusterSpec['lab']): LabOptions {
     ...given('memoryMiB', lab?.memory),
     ...given('diskMiB', lab?.disk),
     ...given('ownKernel', lab?.ownKernel),
+    ...given('existingCeph', lab?.existingCeph),
     ...given('overrides', lab?.config === undefined ? undefined : filesOf(lab.config)),
   };
 }

@@ -2,6 +2,8 @@
 // nothing answers to are left out (rules report them), nothing is thrown.
 import type { Cluster, Host, Network, NetworkUse } from '../model/cluster.ts';
 import { BMC_PORTS, NETWORK_USES } from '../model/cluster.ts';
+import { wire } from '../model/host-links.ts';
+import type { Bond } from '../model/host-links.ts';
 import { resolveAlertReceivers } from './alert-receivers.ts';
 import { resolveBackups } from './backups.ts';
 import { Defaults } from './defaults.ts';
@@ -43,7 +45,9 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
   const preset = presetNamed(presetName);
   const networks = entriesOf(spec.networks).map(([name, network]) => resolveNetwork(name, network, defaults));
   const uses = resolveUses(spec, networks, defaults);
-  const hosts = entriesOf(spec.hosts).map(([name, host]) => resolveHost({ name, host, networks, uses, defaults }));
+  const hosts = entriesOf(spec.hosts)
+    .map(([name, host]) => resolveHost({ name, host, networks, uses, defaults }))
+    .map((host) => withLinks(spec, host, networks));
   const tuning = defaults.take<Profile>(['tuning'], spec.tuning, {
     value: 'standard',
     why: 'the values that the components come with',
@@ -68,6 +72,7 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
     ...given('backups', resolveBackups(spec, beside, defaults)),
     overrides: { ...files, all: withProfile(tuning, files.all, { defaults, leaves }) },
     ...resolveAccess(spec, directory, defaults),
+    ...given('tuned', spec.prepare?.tuned === true ? true : undefined),
     twinProfile: [],
   };
   return { cluster, planned: plannedOf(cluster, { spec, preset, hosts, tuning }), defaults: defaults.filled };
@@ -150,6 +155,15 @@ function resolveHost({ name, host, networks, uses, defaults }: HostInput): Host 
     ...given('devices', host.devices),
     sshAddress: defaults.take([...at, 'ssh', 'address'], host.ssh?.address, { value: sshAddress, why }),
   };
+}
+
+function withLinks({ prepare, hosts }: ClusterSpec, host: Host, networks: readonly Network[]): Host {
+  if (prepare?.network !== true) return host;
+  const bonds = entriesOf(prepare.bonds).map(([name, { nics, mode = 'active-backup' }]): [string, Bond] => [
+    name,
+    { nics: own(own(hosts, host.name)?.bonds, name) ?? nics, mode },
+  ]);
+  return { ...host, ...wire({ ...host, networks, bonds: Object.fromEntries(bonds) }) };
 }
 
 /** On every network it has an address on; network hosts also have a bridge on the edge networks. */

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { backups } from './schema/backups.ts';
 import { availability, apt, config, lab, ssh, tls } from './schema/options.ts';
+import { prepare } from './schema/prepare.ts';
 import { services } from './schema/services.ts';
 import { host, network, uses, vip } from './schema/topology.ts';
 import { address, cidr, dnsName } from './schema/values.ts';
@@ -49,6 +50,7 @@ export const clusterSchema = z.strictObject({
       title: 'hosts by name',
       examples: ['{ ctl1: { roles: [control], addresses: { management: 10.10.1.11 } } }'],
     }),
+  prepare: prepare.optional(),
   availability: availability.optional(),
   services: services.optional(),
   config: config.optional(),

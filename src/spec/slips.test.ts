@@ -86,6 +86,22 @@ const CASES: readonly Case[] = [
     write: 'in the same column as ctl1',
   },
   {
+    why: 'a course within another',
+    text: add('cloud: { courses: { a: { students: 2, until: 2099-07-31, b: { students: 3, until: 2099-07-31 } } } }'),
+    at: '8:58',
+    rule: 'spec.yaml',
+    says: 'b stands below a, and not beside it.',
+    write: 'in the same column as a',
+  },
+  {
+    why: 'an unknown key that holds keys of a course',
+    text: add('cloud: { courses: { a: { students: 2, until: 2099-07-31, each: { quota: { instances: 1 } } } } }'),
+    at: '8:58',
+    rule: 'spec.unknown-key',
+    says: 'no key "each" in cloud.courses.a',
+    write: 'students, until',
+  },
+  {
     why: 'a section among the hosts',
     text: add('  services:\n    heat: true'),
     at: '8:3',

@@ -11,6 +11,7 @@ import { own } from './lookup.ts';
 import { pathText } from './positions.ts';
 import { optionsFor } from './services.ts';
 import { NO_DISKS } from './services/shared.ts';
+import { layLinks, layTuned } from './twin-links.ts';
 import { layTunnels } from './twin-tunnels.ts';
 
 export interface TwinSettings {
@@ -31,7 +32,7 @@ export interface TwinnedCluster {
 
 export function layTwinProfile(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
   const outside = [layCeph, layNfs, laySwift, layLdap, layAcme, layBackups];
-  const steps = [...outside, layServices, layTunnels, layConfig, layAccess, layHosts];
+  const steps = [...outside, layServices, layLinks, layTuned, layTunnels, layConfig, layAccess, layHosts];
   let current: TwinnedCluster = { cluster, differences: [] };
   for (const step of steps) {
     const next = step(current.cluster, settings);
@@ -43,6 +44,7 @@ export function layTwinProfile(cluster: Cluster, settings: TwinSettings): Twinne
 /** The lab has no way out. */
 function layCeph({ existingCeph, ...cluster }: Cluster): TwinnedCluster {
   if (existingCeph === undefined) return { cluster, differences: [] };
+  if (cluster.lab?.existingCeph === true) return { cluster: { ...cluster, existingCeph }, differences: [] };
   const { existing: _existing, ...options } = cluster.services['ceph'] ?? {};
   const hosts = hostsWithRole(cluster, 'control').map(({ name }) => name);
   return {

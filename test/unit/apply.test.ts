@@ -225,6 +225,24 @@ describe('what is away or broken', () => {
     expect(world.starts()).toMatchObject({ 'ctl1/galera': 2, 'ctl2/galera': 2, 'ctl3/galera': 2 });
   });
 
+  test('what takes the old away is left out while a host is off', async () => {
+    const world = await deployed();
+    const cluster = fakeCluster(HOSTS);
+    const last = {
+      id: 'retired',
+      title: '',
+      after: cluster.components.map(({ id }) => id),
+      steps: [],
+      onlyWhenComplete: true,
+    } as const;
+    const desired = { ...cluster, components: [...cluster.components, last] };
+    const begins = async (away: readonly string[]) =>
+      (await run(world, { desired, away })).events.some(
+        (each) => each.event === 'component-started' && each.component === 'retired',
+      );
+    expect([await begins(['ctl3']), await begins([])]).toEqual([false, true]);
+  });
+
   test('a member that was on its way when its configuration changed is restarted once it has joined', async () => {
     const world = await deployed();
     world.booting.add('ctl3');

@@ -7,6 +7,7 @@ import { externalNetworkOf } from '../../src/operations/verify/external-network.
 import { requireCluster } from '../../src/spec/check.ts';
 import { loadSpec } from '../../src/spec/load.ts';
 import twins from '../real/specs/twins.json' with { type: 'json' };
+import { writeCephPlaceholders } from '../real/support/external-ceph.ts';
 import { writeDirectoryFiles } from '../real/support/slapd.ts';
 import { specOfTwins } from '../real/support/twins-setup.ts';
 
@@ -15,6 +16,7 @@ it.each(Object.entries(twins))('the twins %s have a valid spec with a network fo
   onTestFinished(() => rmSync(directory, { recursive: true }));
   for (const image of ['blank.raw', 'guest.raw']) writeFileSync(join(directory, image), Buffer.alloc(1024));
   writeDirectoryFiles(directory);
+  writeCephPlaceholders(directory);
   writeFileSync(join(directory, 'cluster.yaml'), specOfTwins(name));
   const cluster = requireCluster(await loadSpec(join(directory, 'cluster.yaml')));
   expect(externalNetworkOf(cluster)?.physicalNetwork).toBe('firstNetworks' in each ? 'residents' : 'external');

@@ -61,19 +61,9 @@ export interface Twins {
 
 /** `command`: what wants to go to the twins. Without one they are only handled. */
 export async function openTwins(call: Call<object>, spec = DEFAULT_SPEC, command?: string): Promise<Twins> {
-  const [{ layTwinProfile }, { openLab }, { packageProxyUrl }, { vantageAddress }, { nfsServer }] = await Promise.all([
-    import('../../spec/twin-profile.ts'),
-    import('../../lab/context.ts'),
-    import('../../lab/package-cache.ts'),
-    import('../../lab/topology.ts'),
-    import('../../lab/nfs-server.ts'),
-  ]);
+  const { openLab } = await import('../../lab/context.ts');
   const { cluster: real, doubts, loaded } = await openSpec(command ?? 'lab', spec);
-  const { cluster } = layTwinProfile(real, {
-    aptProxy: packageProxyUrl(real),
-    operators: real.networks.map(({ name }) => vantageAddress(real, name)),
-    nfsServer: nfsServer(real)?.sshAddress,
-  });
+  const cluster = await twinCluster(real);
   const { world, flags } = call;
   const options: LabOptions = {
     cluster,
@@ -84,6 +74,21 @@ export async function openTwins(call: Call<object>, spec = DEFAULT_SPEC, command
     signal: world.interruptible(),
   };
   return { cluster, options, doubts, lab: await openLab(options), loaded };
+}
+
+/** With the twin profile laid over it. */
+export async function twinCluster(real: Cluster): Promise<Cluster> {
+  const [{ layTwinProfile }, { packageProxyUrl }, { vantageAddress }, { nfsServer }] = await Promise.all([
+    import('../../spec/twin-profile.ts'),
+    import('../../lab/package-cache.ts'),
+    import('../../lab/topology.ts'),
+    import('../../lab/nfs-server.ts'),
+  ]);
+  return layTwinProfile(real, {
+    aptProxy: packageProxyUrl(real),
+    operators: real.networks.map(({ name }) => vantageAddress(real, name)),
+    nfsServer: nfsServer(real)?.sshAddress,
+  }).cluster;
 }
 
 /** One JSON document, or a sentence for people. */

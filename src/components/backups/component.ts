@@ -11,6 +11,7 @@ import { directory, file } from '../../resources/file.ts';
 import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
 import { accounts } from '../oslo/accounts.ts';
+import { schedulerDeparture } from './departure.ts';
 import { NAME, PROGRAMS, SCHEDULER, schedulerHosts } from './layout.ts';
 import { SCHEDULER_MODULES } from './modules.ts';
 import { ACCOUNT, schedulerFiles } from './scheduler-settings.ts';
@@ -42,6 +43,7 @@ export default component({
   ],
   // Advisory: a repository that is down must not stop `apply` or maintenance.
   health: () => [{ name: 'Backups are current', script: `${SCHEDULER} health`, advisory: true }],
+  departure: schedulerDeparture,
   // Users do not notice its failure.
   failure: () => [],
 });

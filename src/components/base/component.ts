@@ -16,7 +16,7 @@ export default component({
   id: 'base',
   title: 'Base system',
   roles: ['control', 'network', 'compute', 'storage', 'balancer', 'database', 'messaging', 'arbiter'],
-  after: ['packages'],
+  after: ['packages', 'host-network'],
   startedBy: 'host',
   units: ['chrony.service'],
   // NTP: all hosts ask the control hosts.

@@ -10,6 +10,7 @@ import { cephPool, cephUser } from '../../resources/ceph.ts';
 import { sh } from '../../remote/shell.ts';
 import { copiesOf, deploysCeph, monitorHosts, poolPlans } from './layout.ts';
 import { metricsModule } from './metrics.ts';
+import { MONITOR_SEATS } from './departure.ts';
 
 export default component({
   id: 'ceph',
@@ -20,6 +21,7 @@ export default component({
   when: deploysCeph,
   steps: [{ on: 'one', resources: poolsAndUsers }],
   health: () => [{ name: 'Ceph serves all data', script: HEALTH }],
+  hosted: MONITOR_SEATS,
   // No process of its own.
   failure: () => [],
 });

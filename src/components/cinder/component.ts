@@ -30,6 +30,7 @@ import {
   movingVolumeService,
   volumeServiceMoves,
 } from './moving.ts';
+import { cinderDeparture } from './departure.ts';
 
 const NAME = 'cinder';
 const WORKERS = [
@@ -119,6 +120,7 @@ export default component({
     count: `timeout 30 mariadb -N -e "SELECT SUBSTRING_INDEX(host, '@', 1), COUNT(*) FROM cinder.volumes WHERE deleted = 0 AND cluster_name IS NULL GROUP BY 1"`,
     fix: () => 'move its volumes with `openstack volume migrate`',
   },
+  departure: cinderDeparture,
   failure: cinderFailure,
 });
 

@@ -25,6 +25,7 @@ import {
   etcdEnv,
 } from './config.ts';
 import { SERVES_PATH, etcdGroup, healthUrl } from './members.ts';
+import { ETCD_SEATS, etcdDeparture } from './departure.ts';
 
 const UNIT = 'unit:etcd';
 
@@ -76,6 +77,8 @@ export default component({
 echo "\${answer:-no answer}"; case "$answer" in *'"health":"true"'*) ;; *) false ;; esac`,
     },
   ],
+  hosted: ETCD_SEATS,
+  departure: etcdDeparture,
   failure,
 });
 

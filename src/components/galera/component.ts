@@ -14,6 +14,7 @@ import { vipFor } from '../../model/vip.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
+import { OPTION_FILE, clientAccounts } from '../database-client/layout.ts';
 import { databases } from '../shared/mariadb.ts';
 import { galeraBackup } from './backup.ts';
 import { endpoint } from './endpoint.ts';
@@ -60,7 +61,7 @@ export default component({
     // Restarting all checks at once would leave HAProxy without a backend.
     { on: 'each', inTurn: true, resources: checkResources },
     { on: 'members', group: galeraGroup },
-    { on: 'one', resources: databases },
+    { on: 'one', resources: (ctx) => [...databases(ctx), ...clientAccounts(ctx)] },
   ],
   health: () => [
     {
@@ -71,13 +72,18 @@ echo "size $1, $2, $3"; [ "$2" = Primary ] && [ "$3" = Synced ]`,
   ],
   recovery: galeraRecovery,
   backup: galeraBackup,
+  hosted: {
+    noun: 'running Galera member',
+    count: 'timeout 30 mariadb -N -e "SELECT node_name, 1 FROM mysql.wsrep_cluster_members"',
+    fix: (host) => `run \`hastack host remove ${host}\``,
+  },
   failure: galeraFailure,
 });
 
 function memberResources(ctx: HostContext): readonly Resource[] {
   return [
     configFile(ctx, {
-      path: '/etc/mysql/mariadb.conf.d/99-hastack.cnf',
+      path: OPTION_FILE,
       overrideAs: 'my.cnf',
       format: 'my-cnf',
       tree: galeraConf(ctx),

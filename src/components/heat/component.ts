@@ -29,6 +29,7 @@ import {
   apiEndpoint,
   heatConf,
 } from './config.ts';
+import { heatDeparture } from './departure.ts';
 
 const ENGINE = 'heat-engine';
 const CONF = '/etc/heat/heat.conf';
@@ -77,6 +78,7 @@ export default component({
     ...APIS.map(({ title, ...api }) => answersOnHost(ctx, title, api)),
     workerHealth(ctx, 'Heat engine', ENGINE),
   ],
+  departure: heatDeparture,
   failure: ({ cluster, vipOf }) => [
     apiRule(
       { cluster },

@@ -7,10 +7,12 @@ import type { HostContext } from '../../model/component.ts';
 import { sharedDiskStore } from '../../model/instance-disks.ts';
 import { watchedHosts } from '../../model/remote-hosts.ts';
 import type { Resource } from '../../model/resource.ts';
+import { SELF_FENCE_SECONDS, selfFencingHosts, usesSelfFencing } from '../../model/self-fencing.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { absent, file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { boardQuestions } from '../pacemaker/fencing.ts';
+import { setReady } from '../pacemaker/self-fencing.ts';
 import { failure } from './failure.ts';
 import { AGENT_MODULES } from './modules.ts';
 import { EVACUATING, RELEASED, STATE_FILE } from './settings.ts';
@@ -26,11 +28,12 @@ export default component({
   id: 'instance-ha',
   title: 'Instance high availability',
   roles: ['control'],
-  after: ['nova', 'pacemaker'],
+  after: (cluster) => ['nova', 'pacemaker', ...(usesSelfFencing(cluster) ? ['instance-ha-gate'] : [])],
   when: (cluster) => 'instance-ha' in cluster.services && hostsWithRole(cluster, 'compute').length > 0,
   steps: [
     { on: 'each', resources },
     { on: 'each', resources: () => SUPERSEDED.map((path) => absent(path)) },
+    { on: 'each', resources: setReady },
   ],
   health: () => [
     {
@@ -93,11 +96,17 @@ function agentSettings(ctx: HostContext): object {
     return [name, { address, is_member: isMember, watchdog: watched.has(name), agent, input }] as const;
   });
   const computes = hostsWithRole(ctx.cluster, 'compute');
+  const selfFencing = computes
+    .filter(({ name }) => selfFencingHosts(ctx.cluster).includes(name))
+    .map(({ name }) => {
+      const address = ctx.addressOf(name, 'internal');
+      return [name, { address, is_member: true, watchdog: true, resets_within: SELF_FENCE_SECONDS }] as const;
+    });
   return {
     name: ctx.host.name,
     at_once: atOnce,
     rebuild,
-    hosts: Object.fromEntries(hosts),
+    hosts: { ...Object.fromEntries(hosts), ...Object.fromEntries(selfFencing) },
     disk_stores: Object.fromEntries(computes.map(({ name }) => [name, sharedDiskStore(ctx.cluster, name)])),
     evacuating: EVACUATING,
     released: RELEASED,

@@ -7,6 +7,7 @@ import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption, Term } from '../../model/failure.ts';
 import { thirdParty } from '../../model/mirror.ts';
 import { seconds } from '../../model/seconds.ts';
+import { SELF_FENCE_SECONDS, membershipSeconds, selfFencingHosts } from '../../model/self-fencing.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { TO_BOOT } from '../shared/to-boot.ts';
 import { CONFIRM_SECONDS, LOST_AFTER, LOOK_EVERY } from '../pacemaker/remotes.ts';
@@ -17,22 +18,20 @@ const CONFIRMED: Term = {
   source: `fence monitor: each controller probes for ${CONFIRM_SECONDS} s`,
 };
 
+const FENCED: Term = {
+  name: 'the host is fenced and known to be off',
+  seconds: seconds(2, 5, 20),
+  source: 'fence agent; op timeout',
+};
+
+const INSTEAD_OF_WATCHDOGS =
+  'a bmc for every compute host instead of watchdog fencing, which takes a minute and resets every host that loses quorum';
+
+type Evacuations = Readonly<Record<'withoutPower' | 'silent', Interruption>>;
+
 export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly ComponentRule[] {
-  const withoutPower = evacuated({
-    name: 'the host is silent at two looks, and its board says that it is off',
-    seconds: seconds(2, 4, LOST_AFTER + LOOK_EVERY),
-    source: 'instance-ha, a look every second; where the board is silent too, Pacemaker',
-  });
-  const members = serviceHosts(cluster, 'pacemaker');
-  const hasRemoteNodes = hostsWithRole(cluster, 'compute').some(({ name }) => !members.includes(name));
-  const silent = evacuated(
-    {
-      name: 'Pacemaker misses its remote node',
-      seconds: seconds(LOST_AFTER, LOST_AFTER + LOOK_EVERY / 2, LOST_AFTER + LOOK_EVERY),
-      source: `ocf:pacemaker:remote, op monitor interval (${LOOK_EVERY} s), timeout (${LOST_AFTER} s)`,
-    },
-    ...(hasRemoteNodes ? [CONFIRMED] : []),
-  );
+  const fencesItself = hostsWithRole(cluster, 'compute').some(({ name }) => selfFencingHosts(cluster).includes(name));
+  const { withoutPower, silent } = fencesItself ? byWatchdog(cluster) : byBmc(cluster);
   return [
     {
       id: 'instance-ha',
@@ -51,6 +50,7 @@ export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly 
       ],
       pinned: localDisks(cluster),
       heartbeats: heartbeats(cluster),
+      resetByOutage: selfFencingHosts(cluster),
       whenAllLost: 'no compute host is left to evacuate to',
       interruption: { 'host-power': withoutPower, 'host-isolated': silent, 'disk-failed': silent },
       survives: ['process-killed', 'process-frozen', 'nic-cut', 'network-down'],
@@ -58,9 +58,49 @@ export function failure({ cluster }: Pick<ClusterContext, 'cluster'>): readonly 
       onlyWhenHit: true,
       uses: ['internal'],
       part: 'the instances of the failed hosts',
-      improve: 'a bmc for every compute host: an instance is started elsewhere only when its host is known to be off',
+      improve: fencesItself
+        ? INSTEAD_OF_WATCHDOGS
+        : 'a bmc for every compute host: an instance is started elsewhere only when its host is known to be off',
     },
   ];
+}
+
+function byBmc(cluster: Cluster): Evacuations {
+  const members = serviceHosts(cluster, 'pacemaker');
+  const hasRemoteNodes = hostsWithRole(cluster, 'compute').some(({ name }) => !members.includes(name));
+  const off: Term = {
+    name: 'the host is silent at two looks, and its board says that it is off',
+    seconds: seconds(2, 4, LOST_AFTER + LOOK_EVERY),
+    source: 'instance-ha, a look every second; where the board is silent too, Pacemaker',
+  };
+  const missed: Term = {
+    name: 'Pacemaker misses its remote node',
+    seconds: seconds(LOST_AFTER, LOST_AFTER + LOOK_EVERY / 2, LOST_AFTER + LOOK_EVERY),
+    source: `ocf:pacemaker:remote, op monitor interval (${LOOK_EVERY} s), timeout (${LOST_AFTER} s)`,
+  };
+  return {
+    withoutPower: evacuated(off, FENCED),
+    silent: evacuated(missed, ...(hasRemoteNodes ? [CONFIRMED] : []), FENCED),
+  };
+}
+
+/** Nobody can tell a host without power from one that is cut off. */
+function byWatchdog(cluster: Cluster): Evacuations {
+  const totem = cluster.overrides.all['corosync.conf']?.['totem'];
+  const lost = Number(membershipSeconds(cluster, totem).toFixed(2));
+  const either = evacuated(
+    {
+      name: 'Corosync declares the silent host lost',
+      seconds: seconds(lost, lost, lost + 0.1),
+      source: 'corosync.conf token, token_coefficient, consensus',
+    },
+    {
+      name: 'the others wait until its watchdog has reset it',
+      seconds: seconds(SELF_FENCE_SECONDS, SELF_FENCE_SECONDS + 2, SELF_FENCE_SECONDS + 10),
+      source: `stonith-watchdog-timeout (${SELF_FENCE_SECONDS} s), after the election of a DC`,
+    },
+  );
+  return { withoutPower: either, silent: either };
 }
 
 function localDisks(cluster: Cluster): ComponentRule['pinned'] {
@@ -91,7 +131,6 @@ function evacuated(...noticed: readonly Term[]): Interruption {
   return {
     terms: [
       ...noticed,
-      { name: 'the host is fenced and known to be off', seconds: seconds(2, 5, 20), source: 'fence agent; op timeout' },
       {
         name: 'force-down, then the instance is started on another host',
         seconds: seconds(10, 16, 60),

@@ -37,6 +37,15 @@ describe('the agent and the gate', { timeout: TIMEOUT }, () => {
     expect(python(['testing/scenarios.py', group]).output).toMatch(/Ran [1-9]\d* tests.*\n\nOK\n$/);
   });
 
+  it('pass the scenarios of members that fence themselves', () => {
+    expect(python(['testing/self_fencing.py']).output).toMatch(/Ran [1-9]\d* tests.*\n\nOK\n$/);
+  });
+
+  it('keep the invariants with members that fence themselves', () => {
+    const { output } = python(['testing/simulate.py', '--self-fencing', `--seeds=${SEEDS}`]);
+    expect(output).toContain(`${SEEDS} runs, 0 violations`);
+  });
+
   it('keep the invariants under random faults', () => {
     expect(python(['testing/simulate.py', `--seeds=${SEEDS}`]).output).toContain(`${SEEDS} runs, 0 violations`);
   });

@@ -7,6 +7,7 @@ import type { KeepalivedNode } from '../../formats/keepalived-conf-write.ts';
 import type { Vip } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { HastackError } from '../../model/error.ts';
+import { uplinksOf } from '../../model/host-links.ts';
 import { networksOfHolder } from '../../model/vip.ts';
 import { beforeOtherWork } from '../shared/mirror.ts';
 import { VIP_CHECK } from '../shared/vip-check.ts';
@@ -109,9 +110,9 @@ function peersOf(ctx: HostContext, vip: Vip): readonly string[] {
   return peers.length === 0 ? [vip.address] : peers.map(({ name }) => addressOn(ctx, name, vip.network));
 }
 
-/** keepalived follows the VIP's own interface without being told. */
+/** keepalived follows the VIP's own interface without being told. A bridge keeps its carrier when its uplink loses it. */
 function trackInterfaces(ctx: HostContext, vip: Vip): readonly KeepalivedNode[] {
-  const tracked = networksOfHolder(ctx.cluster, vip).flatMap((name) => ctx.host.interfaces[name] ?? []);
+  const tracked = networksOfHolder(ctx.cluster, vip).flatMap((name) => uplinksOf(ctx.host)[name] ?? []);
   const others = [...new Set(tracked)].filter((name) => name !== interfaceOn(ctx, vip.network));
   return others.length === 0
     ? []

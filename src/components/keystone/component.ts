@@ -64,7 +64,7 @@ export default component({
   id: 'keystone',
   title: 'Keystone',
   roles: ['control'],
-  after: ['galera', 'mariadb', 'memcached', 'haproxy', 'keepalived'],
+  after: ['galera', 'mariadb', 'memcached', 'haproxy', 'keepalived', 'database-client'],
   when: (cluster) => 'keystone' in cluster.services,
   packages: ['keystone', ...DATABASE_CLIENT, 'python3-memcache', 'uwsgi-plugin-python3'],
   units: ['keystone.service'],

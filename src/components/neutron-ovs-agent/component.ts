@@ -25,6 +25,7 @@ import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../shared/
 import { bridgeMappings, providerBridges } from '../shared/provider-networks.ts';
 import { concurrencySection, locks } from '../oslo/sections.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
+import { switchDeparture } from '../shared/switch-departure.ts';
 
 const NAME = 'neutron';
 const VXLAN_PORT = 4789;
@@ -42,6 +43,7 @@ export default component({
   ports: [{ port: VXLAN_PORT, protocol: 'udp', use: 'tunnel', from: 'members' }],
   steps: [...openVswitchSteps(() => ({})), { on: 'each', resources: hostResources }],
   health: (ctx) => [workerHealth(ctx, 'Open vSwitch agent', OVS_AGENT)],
+  departure: switchDeparture,
   failure: instanceNetwork,
 });
 

@@ -96,7 +96,7 @@ export default component({
   hosted: {
     noun: 'instance',
     count: 'timeout 30 mariadb -N -e "SELECT host, COUNT(*) FROM nova.instances WHERE deleted = 0 GROUP BY host"',
-    fix: (host) => `move its instances with \`hastack maintenance ${host}\`, or evacuate them if it is down`,
+    fix: (host) => `run \`hastack host remove ${host}\``,
   },
   failure: novaFailure,
 });

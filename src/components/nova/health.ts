@@ -1,13 +1,14 @@
 // Whether conductor and scheduler of a host reported lately, as Nova itself judges them: from its table of services.
-// Asked of the database member on the same host; a host without one leaves it to those that have.
+// A host that is neither a member nor a client of Galera leaves it to those that are.
 import type { HealthCheck, HostContext } from '../../model/component.ts';
 import { sh } from '../../remote/shell.ts';
+import { reachesGalera } from '../database-client/layout.ts';
 import { REPORTS, timer } from '../shared/timers.ts';
 import { CONDUCTOR, SCHEDULER } from './names.ts';
 
 export function reportsHealth(ctx: HostContext): readonly HealthCheck[] {
   const { name } = ctx.host;
-  if (!ctx.members('galera').some((host) => host.name === name)) return [];
+  if (!reachesGalera(ctx, name)) return [];
   const parts = [CONDUCTOR, SCHEDULER];
   const option = { file: 'nova.conf', section: 'DEFAULT', option: 'service_down_time' };
   const downAfter = timer(ctx, option, REPORTS.downAfter);

@@ -6,6 +6,7 @@ import type { MemberGroup, MemberStep } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import { runOnce } from '../../resources/run.ts';
+import { hasMirror } from '../shared/mirror.ts';
 import { CA_FILE } from './sections.ts';
 
 /** Seconds. A first apply starts all APIs at once: on a host with one processor Neutron answered after 200. */
@@ -33,6 +34,9 @@ export interface ApiGroupOptions {
 export function apiGroup(ctx: ClusterContext, options: ApiGroupOptions): MemberGroup {
   const hosts = ctx.members(options.component ?? options.id).map((host) => host.name);
   const balancers = ctx.members('haproxy').map((host) => host.name);
+  // A server in drain still gets the clients that a stick table assigns to it: with active/standby, all of them.
+  const sticks = ctx.options(options.component ?? options.id)['mode'] === 'active-standby' && !hasMirror(ctx.cluster);
+  const state = sticks ? 'maint' : 'drain';
   return {
     id: options.id,
     hosts,
@@ -44,7 +48,7 @@ export function apiGroup(ctx: ClusterContext, options: ApiGroupOptions): MemberG
       const detail = output.trim();
       return { trace: false, running: detail === 'active 200', detail };
     },
-    drain: (host) => balancers.map((balancer) => drainStep(balancer, options, host)),
+    drain: (host) => balancers.map((balancer) => drainStep(balancer, { ...options, state }, host)),
     undrain: (host) => balancers.map((balancer) => undrainStep(balancer, options.endpoint.name, host)),
   };
 }
@@ -63,7 +67,11 @@ function readScript(ctx: ClusterContext, options: ApiGroupOptions, host: string)
 /** Of all proxies: a name alone would mean the frontend, which has no servers. */
 const SHOW_SERVERS = "echo 'show stat -1 4 -1' | socat - UNIX-CONNECT:/run/haproxy/admin.sock";
 
-function drainStep(balancer: string, options: ApiGroupOptions, server: string): MemberStep {
+function drainStep(
+  balancer: string,
+  options: ApiGroupOptions & { readonly state: string },
+  server: string,
+): MemberStep {
   const backend = options.endpoint.name;
   const seconds = options.drainSeconds ?? DRAIN_DEADLINE;
   return {
@@ -73,7 +81,7 @@ function drainStep(balancer: string, options: ApiGroupOptions, server: string): 
       timeout: seconds + 10,
       text: `
 [ -S /run/haproxy/admin.sock ] || exit 0
-${sh`echo ${`set server ${backend}/${server} state drain`}`} | socat - UNIX-CONNECT:/run/haproxy/admin.sock
+${sh`echo ${`set server ${backend}/${server} state ${options.state}`}`} | socat - UNIX-CONNECT:/run/haproxy/admin.sock
 ${sh`deadline=${seconds}`}
 while [ "$deadline" -gt 0 ]; do
   current=$(${SHOW_SERVERS} | awk -F, -v b=${backend} -v s=${server} '$1 == b && $2 == s { print $5 }')

@@ -18,6 +18,7 @@ import { HEALTH_SCRIPT, ovnCentralGroup } from './members.ts';
 import { northdResources } from './northd.ts';
 import { ovnRecovery } from './recovery.ts';
 import { settings } from './settings.ts';
+import { OVN_SEATS, ovnDeparture } from './departure.ts';
 
 export default component({
   id: 'ovn-central',
@@ -60,6 +61,8 @@ export default component({
   ],
   recovery: ovnRecovery,
   backup: ovnBackup,
+  hosted: OVN_SEATS,
+  departure: ovnDeparture,
   failure: ovnCentralFailure,
 });
 

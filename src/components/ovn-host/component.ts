@@ -13,6 +13,7 @@ import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../shared/
 import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../shared/ovn.ts';
 import { bridgeMappings, providerBridges } from '../shared/provider-networks.ts';
 import { ovnHostFailure } from './failure.ts';
+import { switchDeparture } from '../shared/switch-departure.ts';
 
 const CERTIFICATE = 'ovn-controller';
 const GENEVE_PORT = 6081;
@@ -38,6 +39,7 @@ export default component({
       script: `state=$(ovn-appctl -t ovn-controller connection-status); echo "$state"; [ "$state" = connected ]`,
     },
   ],
+  departure: switchDeparture,
   failure: ovnHostFailure,
 });
 

@@ -4,7 +4,7 @@
 // Source: Pacemaker 3.0, unpack.c (determine_online_status_fencing: who is expected to be down is not fenced)
 import type { ClusterContext } from '../../model/component.ts';
 import type { Script } from '../../model/resource.ts';
-import { fenceDevices } from './fencing.ts';
+import { canBeFenced } from './fencing.ts';
 import { REMOTE_PORT } from './remotes.ts';
 
 /** Its daemon is stopped on purpose. Gone with the next boot, which starts the daemon. */
@@ -20,13 +20,13 @@ export function daemonOn(ctx: ClusterContext, host: string): 'pacemaker' | 'pace
 }
 
 export function hostLeaves(ctx: ClusterContext, host: string): Script | undefined {
-  if (!fenceDevices(ctx).hosts.has(host)) return undefined;
+  if (!canBeFenced(ctx, host)) return undefined;
   return { text: `touch ${HAS_LEFT} && systemctl stop ${daemonOn(ctx, host)}`, timeout: STOP_SECONDS + 30 };
 }
 
 /** That a member is back its health tells; a compute host is waited for here, before it gets instances that nobody protects. */
 export function hostReturns(ctx: ClusterContext, host: string): Script | undefined {
-  if (!fenceDevices(ctx).hosts.has(host)) return undefined;
+  if (!canBeFenced(ctx, host)) return undefined;
   const daemon = daemonOn(ctx, host);
   const connected = `for _ in $(seq ${CONNECT_SECONDS}); do
   [ -z "$(ss -Htn state established 'sport = :${REMOTE_PORT}')" ] || exit 0

@@ -11,6 +11,8 @@ export interface ClusterState {
   /** It is told to leave everything alone. */
   readonly maintenance: boolean;
   readonly nodes: readonly { readonly host: string; readonly state: NodeState }[];
+  /** The nodes that vote; the others are remote. */
+  readonly members: readonly string[];
   /** Of a clone each instance. */
   readonly resources: readonly ResourceState[];
   /** Those that are not over. Pacemaker remembers the others too. */
@@ -65,15 +67,17 @@ export function parseClusterState(output: string): ClusterState | undefined {
   if (controller === undefined || options === undefined) return undefined;
   const resources = xmlElements(elements, 'resource').map(resourceOf);
   const lost = uncleanRemotes(elements);
+  const nodes = xmlElements(xmlElements(elements, 'nodes'), 'node');
   return {
     controller: xmlAttribute(controller, 'name')?.value,
     quorate: is(controller, 'with_quorum'),
     fences: is(options, 'stonith-enabled'),
     maintenance: is(options, 'maintenance-mode'),
-    nodes: xmlElements(xmlElements(elements, 'nodes'), 'node').map((node) => ({
+    nodes: nodes.map((node) => ({
       host: text(node, 'name'),
       state: nodeState(node, resources, lost),
     })),
+    members: nodes.filter((node) => text(node, 'type') === 'member').map((node) => text(node, 'name')),
     resources,
     failures: openFailures(elements),
     fencings: xmlElements(elements, 'fence_event')

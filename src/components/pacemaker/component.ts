@@ -12,6 +12,7 @@ import type { ClusterContext, HostContext, ManagedUnit } from '../../model/compo
 import { majority } from '../../model/failure.ts';
 import { thirdParty } from '../../model/mirror.ts';
 import type { Resource } from '../../model/resource.ts';
+import { SELF_FENCE_SECONDS, usesSelfFencing } from '../../model/self-fencing.ts';
 import { sha256Hex } from '../../lib/hash.ts';
 import { sh } from '../../remote/shell.ts';
 import { file } from '../../resources/file.ts';
@@ -31,8 +32,10 @@ import { lateJoin } from './late-join.ts';
 import { leaveAlone, watchAgain } from './leave-alone.ts';
 import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
 import { AUTHKEY, REMOTE_KEY, remoteNodes } from './remotes.ts';
+import { disableSbd, memberFencing, requireReady } from './self-fencing.ts';
 import { watchdogFencing } from './watchdog.ts';
 import { agentPath, cloneId, unitResource } from './unit-agent.ts';
+import { nodeDeparture } from './departure.ts';
 
 /** Seconds until a cluster that starts has a controller: it waits 20 for members that are on their way. */
 const ELECTION_SECONDS = 120;
@@ -42,7 +45,7 @@ export default component({
   id: 'pacemaker',
   title: 'Pacemaker',
   roles: ['control'],
-  after: ['firewall'],
+  after: ['firewall', 'sbd'],
   // A pair without Keepalived, where Pacemaker holds the VIPs too, is not deployed yet.
   when: (cluster) => 'pacemaker' in cluster.services && 'keepalived' in cluster.services,
   startedBy: 'host',
@@ -55,6 +58,7 @@ export default component({
     { on: 'each', resources: files },
     { on: 'each', resources: daemons },
     { on: 'each', resources: joined },
+    { on: 'each', inTurn: true, resources: disableSbd },
     { on: 'each', resources: fenceMonitor },
     { on: 'each', resources: finishReboot },
     { on: 'one', resources: fencingFirst },
@@ -73,6 +77,7 @@ esac`,
     },
     ...fenceMonitorHealth(ctx),
   ],
+  departure: nodeDeparture,
   // A quorum device votes too: simulate/rules/pacemaker.ts.
   failure: ({ cluster }) =>
     hasMirror(cluster) || witnessOf(cluster) !== undefined
@@ -94,10 +99,12 @@ function files(ctx: HostContext): readonly Resource[] {
 }
 
 function daemons({ cluster }: HostContext): readonly Resource[] {
+  // Soon after a boot they wait for that long: late-join.ts.
+  const patience = usesSelfFencing(cluster) ? { startTimeout: SELF_FENCE_SECONDS + 120 } : {};
   return [
     ...(witnessOf(cluster) === undefined ? [withoutThirdVote()] : []),
-    unit('corosync', { onChange: 'nothing' }),
-    unit('pacemaker', { onChange: 'nothing' }),
+    unit('corosync', { onChange: 'nothing', ...patience }),
+    unit('pacemaker', { onChange: 'nothing', ...patience }),
   ];
 }
 
@@ -163,12 +170,15 @@ function properties(ctx: ClusterContext): Readonly<Record<string, string>> {
 /** Once for the cluster, when all of its services run. */
 function told(ctx: ClusterContext, units: readonly ManagedUnit[]): readonly Resource[] {
   const devices = fenceDevices(ctx);
-  const watchdogs = watchdogFencing(ctx.cluster, devices.hosts);
+  const watchdogs = usesSelfFencing(ctx.cluster)
+    ? memberFencing(ctx.cluster)
+    : watchdogFencing(ctx.cluster, devices.hosts);
   const remotes = remoteNodes(ctx, devices.hosts);
   const mirrored = hasMirror(ctx.cluster)
     ? [mirrorMarkup(ctx), ...mirroredUnits(ctx).map(unitMarkup), addressesFirst(mirroredUnits(ctx))]
     : [];
   return [
+    ...requireReady(ctx.cluster),
     pacemakerConfiguration({
       properties: { ...properties(ctx), ...watchdogs.properties },
       resources: [

@@ -10,6 +10,7 @@ import { managedHeader } from '../../formats/managed-header.ts';
 import type { Cluster, NetworkUse } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { HastackError } from '../../model/error.ts';
+import { totemTimeouts } from '../../model/self-fencing.ts';
 import { sha256Hex } from '../../lib/hash.ts';
 import { hasMirror } from '../shared/mirror.ts';
 import { MIRROR_DIRECTORY } from '../shared/mirror-place.ts';
@@ -42,6 +43,7 @@ export function corosyncConf(ctx: HostContext): string {
       option('transport', 'knet'),
       option('crypto_cipher', 'aes256'),
       option('crypto_hash', 'sha256'),
+      ...Object.entries(totemTimeouts(ctx.cluster)).map(([key, value]) => option(key, value)),
     ]),
     section('nodelist', nodes),
     section('quorum', [option('provider', 'corosync_votequorum'), ...thirdVote(ctx, members.length)]),

@@ -8,6 +8,7 @@ import type { Markup } from '../../formats/xml-write.ts';
 import type { Bmc, Cluster, Host } from '../../model/cluster.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
+import { selfFencingHosts, usesSelfFencing } from '../../model/self-fencing.ts';
 import { sh } from '../../remote/shell.ts';
 import { file } from '../../resources/file.ts';
 import { pairs } from '../../resources/pacemaker.ts';
@@ -30,12 +31,13 @@ interface Fenced {
   readonly isMember: boolean;
 }
 
-/** Hosts of the cluster whose boards we can log in to. */
+/** Hosts of the cluster whose boards we can log in to, except those that fence themselves. */
 function fencedHosts(ctx: ClusterContext): readonly Fenced[] {
   const members = ctx.members('pacemaker').map((host) => ({ host, isMember: true }));
   const computes = ctx.members('pacemaker-remote').map((host) => ({ host, isMember: false }));
   const known = new Set(members.map(({ host }) => host.name));
-  return [...members, ...computes.filter(({ host }) => !known.has(host.name))].flatMap(({ host, isMember }) => {
+  const byBmc = usesSelfFencing(ctx.cluster) ? [] : members;
+  return [...byBmc, ...computes.filter(({ host }) => !known.has(host.name))].flatMap(({ host, isMember }) => {
     const password = ctx.boardPassword(host.name);
     const next = staysOff(ctx.cluster, host) ? 'off' : 'on';
     return host.bmc === undefined || password === undefined ? [] : [{ host, bmc: host.bmc, password, next, isMember }];
@@ -48,7 +50,7 @@ export function staysOff({ services }: Cluster, host: Host): boolean {
 
 /** Without fencing for all members there is none: a lost one that cannot be fenced would stop everything. */
 export function isFenced(ctx: ClusterContext): boolean {
-  const fenced = new Set(fencedHosts(ctx).map(({ host }) => host.name));
+  const fenced = new Set([...fencedHosts(ctx).map(({ host }) => host.name), ...selfFencingHosts(ctx.cluster)]);
   return ctx.members('pacemaker').every(({ name }) => fenced.has(name));
 }
 
@@ -92,6 +94,11 @@ export function fenceDevices(ctx: ClusterContext): FenceDevices {
       }),
     ),
   };
+}
+
+/** By its BMC or by its own watchdog. */
+export function canBeFenced(ctx: ClusterContext, host: string): boolean {
+  return fenceDevices(ctx).hosts.has(host) || selfFencingHosts(ctx.cluster).includes(host);
 }
 
 function fenceDevice(fenced: Fenced): Markup {

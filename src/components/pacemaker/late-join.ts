@@ -3,6 +3,7 @@
 // Manuals: corosync.conf(5) token, token_coefficient, consensus; proc_pid_stat(5) starttime
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
+import { SELF_FENCE_SECONDS, membershipSeconds, usesSelfFencing } from '../../model/self-fencing.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 
@@ -18,9 +19,8 @@ left=$(($1 - $(cut -d. -f1 /proc/uptime) + $(cut -d' ' -f22 /proc/1/stat) / $(ge
 
 export function lateJoin(ctx: HostContext): readonly Resource[] {
   const totem = ctx.overrides('corosync.conf')['totem'] ?? {};
-  const more = Math.max(0, ctx.members('pacemaker').length - 2);
-  const token = Number(totem['token'] ?? 3000) + more * Number(totem['token_coefficient'] ?? 650);
-  const seconds = Math.ceil((token + Number(totem['consensus'] ?? 1.2 * token)) / 1000) + TOLD_SECONDS;
+  const fencing = TOLD_SECONDS + (usesSelfFencing(ctx.cluster) ? SELF_FENCE_SECONDS : 0);
+  const seconds = Math.ceil(membershipSeconds(ctx.cluster, totem)) + fencing;
   return [
     file({ path: WAIT, content: WAIT_SCRIPT, mode: '0755' }),
     configFile(ctx, {

@@ -16,6 +16,8 @@ export interface PacemakerOverview {
   readonly failed: readonly Failure[];
   readonly fencing: {
     readonly ready: boolean;
+    /** Present if the members fence themselves. */
+    readonly by?: 'watchdog';
     /** Why not. */
     readonly lacks: readonly string[];
     readonly last: { readonly host: string; readonly at: string; readonly why: string } | null;
@@ -82,6 +84,7 @@ export function overviewOf(
     failed: cluster.failures,
     fencing: {
       ready: lacks.length === 0,
+      ...(fencesByWatchdog(cluster) ? { by: 'watchdog' as const } : {}),
       lacks,
       last: last === undefined ? null : { host: last.target, at: last.at, why: reasonOf(last, members) },
     },
@@ -93,12 +96,19 @@ function fencingLacks(cluster: ClusterState): readonly string[] {
   if (!cluster.fences) return ['it is off: it needs a bmc for every member, their passwords, and an apply'];
   if (!cluster.quorate) return ['there is no majority'];
   if (cluster.maintenance) return ['Pacemaker is told to leave everything alone (maintenance-mode)'];
-  return cluster.nodes.flatMap(({ host }) => deviceFault(cluster, host) ?? []);
+  return [...new Set(cluster.nodes.flatMap(({ host }) => deviceFault(cluster, host) ?? []))];
+}
+
+/** Where members have BMCs, the device `watchdog` is for compute hosts. */
+function fencesByWatchdog({ resources, members }: ClusterState): boolean {
+  const has = (id: string): boolean => resources.some((each) => each.id === id);
+  return has('watchdog') && !members.some((host) => has(`fence-${host}`));
 }
 
 /** A device need not run to be used: one that is on its way to another member is no fault. */
-function deviceFault({ resources, failures }: ClusterState, host: string): string | undefined {
-  const id = `fence-${host}`;
+function deviceFault(cluster: ClusterState, host: string): string | undefined {
+  const { resources, failures, members } = cluster;
+  const id = members.includes(host) && fencesByWatchdog(cluster) ? 'watchdog' : `fence-${host}`;
   const device = resources.find((each) => each.id === id);
   if (device === undefined) return `there is no ${id}`;
   if (device.toldToStop) return `${id} is told to stay stopped`;

@@ -8,7 +8,7 @@
 // The rule for the times: Pacemaker must wait longer than either takes. The minute has to outlast a change of the control host
 // that holds the connection: one that dies is missed after 8 s, and fenced first.
 //
-// Members of the cluster have none: without a majority each would reset itself, and nothing of theirs waits for fencing.
+// Members of the cluster use theirs only instead of a BMC: self-fencing.ts.
 // Manuals: sbd(8); Pacemaker Explained, "Cluster Options" (stonith-watchdog-timeout), "Fencing Topology"; fence_watchdog(8);
 // systemd.service(5), WatchdogSec
 import type { ConfigTree } from '../../formats/config-tree.ts';
@@ -24,13 +24,14 @@ const SILENT_SECONDS = 60;
 export const ASSUMED_OFF_SECONDS = 90;
 
 /** Debian's units of sbd and of Pacemaker's remote daemon both read it. */
-export const SBD_DEFAULTS = `# Written by hastack; local changes are overwritten.
+export const sbdDefaults = (seconds: number): string => `# Written by hastack; local changes are overwritten.
 SBD_PACEMAKER=yes
 SBD_STARTMODE=always
 SBD_WATCHDOG_DEV=/dev/watchdog
-SBD_WATCHDOG_TIMEOUT=${SBD_SECONDS}
+SBD_WATCHDOG_TIMEOUT=${seconds}
 SBD_TIMEOUT_ACTION=flush,reboot
 `;
+export const SBD_DEFAULTS = sbdDefaults(SBD_SECONDS);
 
 export const WATCH_UNIT = 'hastack-cluster-watch';
 export const WATCH_PATH = '/usr/local/lib/hastack/cluster-watch';
@@ -83,21 +84,20 @@ export function watchdogFencing(cluster: Cluster, fenced: ReadonlySet<string>): 
   if (names.length === 0) return { properties: {}, resources: [], levels: [] };
   return {
     properties: { 'stonith-watchdog-timeout': `${ASSUMED_OFF_SECONDS}s` },
-    // Its name is Pacemaker's. Whoever is not in the list needs no sbd.
-    resources: [
-      markup('primitive', { id: 'watchdog', class: 'stonith', type: 'fence_watchdog' }, [
-        staying('watchdog'),
-        markup(
-          'instance_attributes',
-          { id: 'watchdog-hosts' },
-          pairs('watchdog-hosts', { pcmk_host_list: names.join(' ') }),
-        ),
-      ]),
-    ],
+    resources: [watchdogDevice(names)],
     levels: names.flatMap((target) =>
       [`fence-${target}`, 'watchdog'].map((devices, index) =>
         markup('fencing-level', { id: `fence-${target}-${index + 1}`, target, index: String(index + 1), devices }),
       ),
     ),
   };
+}
+
+/** Its name is Pacemaker's. Whoever is not in the list needs no sbd. */
+export function watchdogDevice(hosts: readonly string[]): Markup {
+  const id = 'watchdog-hosts';
+  return markup('primitive', { id: 'watchdog', class: 'stonith', type: 'fence_watchdog' }, [
+    staying('watchdog'),
+    markup('instance_attributes', { id }, pairs(id, { pcmk_host_list: hosts.join(' ') })),
+  ]);
 }

@@ -35,6 +35,7 @@ import { healthScript, rabbitmqGroup } from './members.ts';
 import { ADVANCED_CONFIG, COPIES_SECONDS, copiesHealth, hasCopies, makeCopies, queueCopies } from './copies.ts';
 import { rabbitmqRecovery } from './recovery.ts';
 import { rejoinResources } from './rejoin.ts';
+import { RABBITMQ_SEATS, rabbitmqDeparture } from './departure.ts';
 
 const UNIT = 'unit:rabbitmq-server';
 const COOKIE_SECRET = 'rabbitmq/cookie';
@@ -95,6 +96,8 @@ export default component({
   ],
   recovery: rabbitmqRecovery,
   backup: rabbitmqBackup,
+  hosted: RABBITMQ_SEATS,
+  departure: rabbitmqDeparture,
   failure,
 });
 

@@ -57,6 +57,7 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   'qdevice-client': '쿼럼 장치 클라이언트',
   'instance-ha': '인스턴스 HA',
   'host-watchdog': '컴퓨트 호스트 워치독',
+  sbd: '워치독 자체 펜싱',
   'glance-nfs': 'NFS의 이미지',
   'neutron-ovs-agent': 'Open vSwitch 에이전트',
   'neutron-ovn-metadata': 'OVN 메타데이터 에이전트',

@@ -1,6 +1,7 @@
 // Faults of whole hosts: unreachable, in maintenance, cut off from a network, out of disk space. Pure.
 import { listed } from '../../lib/text.ts';
 import type { Host } from '../../model/cluster.ts';
+import { uplinksOf } from '../../model/host-links.ts';
 import type { LiveState, Symptom } from './problem.ts';
 
 export function hostSymptoms(state: LiveState): readonly Symptom[] {
@@ -42,7 +43,7 @@ function unreachable(state: LiveState): readonly Symptom[] {
 
 function networkFaults(state: LiveState, host: Host): readonly Symptom[] {
   const { name } = host;
-  return Object.entries(host.interfaces).flatMap(([network, device]): readonly Symptom[] => {
+  return Object.entries(uplinksOf(host)).flatMap(([network, device]): readonly Symptom[] => {
     const down = state.vitals.get(name)?.down.includes(device) === true;
     if (!down && !isIsolated(state, name, network)) return [];
     return [

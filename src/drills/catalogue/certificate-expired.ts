@@ -13,7 +13,10 @@ const drill: Drill = {
   probes: ['http-get', 'token-validate', 'token-issue'],
   target: ({ vipHolder }) => vipHolder,
   wants: 'a host that holds the VIP',
-  makeFault: ({ hosts }, host) => expireCertificate({ hosts, host }, 'haproxy-public'),
+  makeFault: ({ hosts, cluster, vipAddress }, host) => {
+    const probed = cluster.vips.find(({ address }) => address === vipAddress);
+    return expireCertificate({ hosts, host }, `haproxy-${probed?.name ?? 'public'}`);
+  },
   limits: () => ({
     // As long as the fault is held: no redundancy helps against it. What is judged is the notice and the return.
     'http-get': { median: 9, worst: 9 },

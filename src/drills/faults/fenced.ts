@@ -2,6 +2,7 @@
 // waits until the host is back.
 import type { Cluster } from '../../model/cluster.ts';
 import type { DrillFaultKind } from '../../model/drill.ts';
+import { SELF_FENCE_SECONDS, usesSelfFencing } from '../../model/self-fencing.ts';
 import type { Drill } from '../drill.ts';
 import type { Fault } from './fault.ts';
 import { awaitLogIn } from './power-cut.ts';
@@ -12,13 +13,18 @@ const HEAL_SECONDS = 360;
 const CUTS_OFF: readonly DrillFaultKind[] = ['host-isolated', 'partition', 'partition-one-way'];
 /** As for any host that boots. */
 const GREEN_SECONDS = 300;
+/** Until Corosync has missed the member and its watchdog fencing is over. */
+const WATCHDOG_HOLD_SECONDS = SELF_FENCE_SECONDS + 40;
 
 /** A drill as it goes on this cluster: Pacemaker resets a member that is cut off, whatever the drill is about. */
 export function withFencing(drill: Drill, { services }: Pick<Cluster, 'services'>): Drill {
   if (!('pacemaker' in services) || drill.fences === true || !CUTS_OFF.includes(drill.fault)) return drill;
+  const least = usesSelfFencing({ services }) ? WATCHDOG_HOLD_SECONDS : 0;
   return {
     ...drill,
     fences: true,
+    holdSeconds: Math.max(drill.holdSeconds, least),
+    holdAtMostSeconds: Math.max(drill.holdAtMostSeconds, least),
     makeFault: (context, host) => {
       const fault = drill.makeFault(context, host);
       return context.placement.members('pacemaker').includes(host) ? mayBeFenced(context, host, fault) : fault;

@@ -73,6 +73,25 @@ describe('cutNic', () => {
     expect(() => cutNic(place(), 'management')).toThrow(/never cut/);
   });
 
+  it('refuses the parent of the VLAN that ssh uses', () => {
+    const hosts = cluster.hosts.map((host) => ({ ...host, interfaces: { management: 'bond0.10', data: 'bond0' } }));
+    expect(() => cutNic({ ...place(), cluster: { ...cluster, hosts } }, 'data')).toThrow(/never cut/);
+  });
+
+  it('takes down the uplink of a shared bridge, which Keepalived tracks', async () => {
+    const links = [
+      { name: 'hastack-no-such', kind: 'nic', mtu: 1500, addresses: [], master: 'hostbr0' },
+      { name: 'hostbr0', kind: 'bridge', mtu: 1500, addresses: [] },
+    ] as const;
+    const hosts = cluster.hosts.map((host) => ({
+      ...host,
+      links,
+      interfaces: { management: 'eno1', data: 'hostbr0' },
+    }));
+    await cutNic({ ...place(), cluster: { ...cluster, hosts } }, 'data').inject();
+    expect(calls).toContain('ip link set dev hastack-no-such down');
+  });
+
   it('refuses, and arms nothing, when a connection of ssh goes through it after all', async () => {
     await expect(cutNic(place('CARRIES_SSH=1\n'), 'data').guard(60)).rejects.toThrow(/an ssh connection goes through/);
     expect(calls.some((call) => call.startsWith('systemd-run'))).toBe(false);

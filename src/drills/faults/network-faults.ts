@@ -5,6 +5,7 @@
 // Manual: nft(8), ip-link(8), ip-route(8), ss(8)
 import { HastackError } from '../../model/error.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
+import { uplinkOf, uplinksOf, vlanOf } from '../../model/host-links.ts';
 import { raw, sh } from '../../remote/shell.ts';
 import type { Fault } from './fault.ts';
 import { guardedFault, type FaultPlace } from './guarded.ts';
@@ -20,8 +21,9 @@ export const PRIORITY = -350;
 /** The host loses its interface on a network, with its carrier: whoever watches interfaces notices at once. */
 export function cutNic(place: NetworkPlace, network: string): Fault {
   const { host, cluster } = place;
-  const { device, address } = onNetwork(place, network);
-  if (address === sshAddressOf(place)) throw carriesSsh(host, network);
+  // A bridge keeps its carrier when a cable is pulled, so its uplink goes down.
+  const { device: holder, uplink: device } = onNetwork(place, network);
+  if (isBelowSsh(place, device)) throw carriesSsh(host, network);
   const saved = `/run/hastack-drill-${device}.routes`;
   const keep = `/proc/sys/net/ipv6/conf/${device}/keep_addr_on_down`;
   return guardedFault(place, {
@@ -30,7 +32,7 @@ export function cutNic(place: NetworkPlace, network: string): Fault {
     name: `nic-${device}`,
     check: [
       sh`for address in $(ss -Htn state established ${`sport = :${cluster.ssh.port}`} | awk '{ print $3 }' | sed 's/:[0-9]*$//; s/^\[//; s/]$//; s/%.*//' | sort -u); do`,
-      sh`  [ -z "$(ip -o addr show dev ${device} to "$address")" ] || { echo ${`an ssh connection goes through ${device}: it is not cut`} >&2; exit 1; }`,
+      sh`  [ -z "$(ip -o addr show dev ${holder} to "$address")" ] || { echo ${`an ssh connection goes through ${device}: it is not cut`} >&2; exit 1; }`,
       'done',
     ].join('\n'),
     inject: [
@@ -186,15 +188,22 @@ export function internalNetwork(cluster: Cluster): string {
   return cluster.uses.internal ?? '';
 }
 
-function sshAddressOf({ cluster, host }: NetworkPlace): string | undefined {
-  return cluster.hosts.find(({ name }) => name === host)?.sshAddress;
+/** A VLAN goes down with its parent. */
+function isBelowSsh({ cluster, host }: NetworkPlace, device: string): boolean {
+  const found = cluster.hosts.find(({ name }) => name === host);
+  if (found === undefined) return false;
+  return Object.entries(uplinksOf(found)).some(
+    ([network, uplink]) =>
+      found.addresses[network] === found.sshAddress && (uplink === device || vlanOf(uplink)?.parent === device),
+  );
 }
 
 function onNetwork({ cluster, host }: NetworkPlace, network: string) {
   const found = cluster.hosts.find(({ name }) => name === host);
   const device = found?.interfaces[network];
   const address = found?.addresses[network];
-  if (device !== undefined && address !== undefined) return { device, address };
+  if (found !== undefined && device !== undefined && address !== undefined)
+    return { device, uplink: uplinkOf(found, device) };
   throw new HastackError({
     code: 'refused',
     host,

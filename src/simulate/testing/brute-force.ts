@@ -3,6 +3,7 @@
 import type { Capability } from '../../model/capability.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import type { FaultKind, FailureRule, PlacedRule } from '../../model/failure.ts';
+import { selfFencingHosts } from '../../model/self-fencing.ts';
 
 export interface BruteEffect {
   readonly state: 'unaffected' | 'interrupted' | 'down';
@@ -74,7 +75,9 @@ export function bruteForce(cluster: Cluster, rules: readonly PlacedRule[]): Brut
     const beats = on(host, rule.heartbeats?.get(host.name));
     const ownFault = (name: string): boolean =>
       failed.has(`host/${host.name}/isolated`) || isLinkCut(host, name, failed);
-    if (beats.some(ownFault) && beats.every((name) => isOff(host, name, failed))) kinds.push('host-isolated');
+    const resets = beats.length > 0 && rule.resetByOutage?.includes(host.name) === true;
+    if ((resets || beats.some(ownFault)) && beats.every((name) => isOff(host, name, failed)))
+      kinds.push('host-isolated');
     if (used.some((name) => isLinkCut(host, name, failed))) kinds.push('nic-cut');
     if (used.some((name) => failed.has(`network/${name}`))) kinds.push('network-down');
     const data = rule.dataDisk === true && failed.has(`disk/${host.name}/data`);
@@ -224,6 +227,7 @@ export function bruteForce(cluster: Cluster, rules: readonly PlacedRule[]): Brut
   }
 
   function canFence(host: Host, failed: ReadonlySet<string>): boolean {
+    if (selfFencingHosts(cluster).includes(host.name)) return true;
     if (host.bmc === undefined || failed.has(`external/bmc-${host.name}`)) return false;
     return !Object.entries(host.domains).some(
       ([kind, label]) => !kind.startsWith('switch') && legsFailed(failed, kind, label),

@@ -9,6 +9,7 @@ const PREFIXES: readonly (readonly [Role, string])[] = [
   ['network', 'net'],
   ['storage', 'sto'],
   ['compute', 'cmp'],
+  ['database', 'db'],
 ];
 
 /** Their own without the domain, where that leaves a name for each; else by what they do. */

@@ -29,9 +29,11 @@ it.each<[string, Record<string, string>, Services, Services]>([
   ['network and database hosts', { ...HOSTS, db1: 'database' }, {}, { galera: { hosts: ['ctl1'] }, neutron }],
   ['a file store', HOSTS, { neutron, glance: { hosts: ['net1'] } }, { glance: { hosts: ['ctl1'] } }],
   ['a volume host', HOSTS, { neutron, cinder: { hosts: ['net1'] } }, { cinder: { hosts: ['ctl1', 'net1'] } }],
-])('offers one edit that resolves it with %s', (_, hosts, services, wanted) => {
-  const found = critical(hosts, services);
-  expect(found.map(({ rule }) => rule)).toEqual(['spec.database-elsewhere']);
-  expect(parse(/\{.*\}/.exec(found[0]?.remediation ?? '')?.[0] ?? '')).toEqual(wanted);
-  expect(critical(hosts, { ...services, ...wanted })).toEqual([]);
+])('accepts %s, and with DRBD offers one edit that resolves it', (_, hosts, services, wanted) => {
+  expect(critical(hosts, services)).toEqual([]);
+  const withMirror = (more: Services) =>
+    critical(hosts, { drbd: {}, ...services, ...more }).filter(({ rule }) => rule === 'spec.database-elsewhere');
+  const [found] = withMirror({});
+  expect(parse(/\{.*\}/.exec(found?.remediation ?? '')?.[0] ?? '')).toEqual(wanted);
+  expect(withMirror(wanted)).toEqual([]);
 });

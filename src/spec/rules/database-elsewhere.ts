@@ -1,4 +1,5 @@
-// A service is set up through the socket of the database on one of its hosts: so one of them has to be a member of Galera.
+// With a DRBD mirror, a service is set up through the database's socket, so one of its hosts has to be a member of Galera.
+// Without a mirror it can go through the VIP instead: components/database-client.
 import { listed } from '../../lib/text.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import { OPENSTACK_SERVICES } from '../services.ts';
@@ -14,14 +15,14 @@ export default specRule({
   reads: ['hosts', 'services', 'preset'],
   check: ({ cluster }) => {
     const members = membersOf(cluster, 'galera') ?? [];
-    if (members.length === 0) return [];
+    if (members.length === 0 || !('drbd' in cluster.services)) return [];
     const apart = apartFrom(cluster, members);
     if (apart.length === 0) return [];
     return [
       {
         path: ['services', 'galera'],
         on: 'key',
-        message: `This version sets ${listed(apart)} up only on a host that has the database; that is on ${listed(members)}.`,
+        message: `With DRBD, this version sets ${listed(apart)} up only on a host that has the database; that is on ${listed(members)}.`,
         remediation: fix(cluster, members),
       },
     ];

@@ -13,9 +13,9 @@ export default specRule({
   severity: 'critical',
   impact: 'Ceph does not let the services in: no image, no volume, no disk of an instance.',
   source: 'https://docs.ceph.com/en/reef/rbd/rbd-openstack/',
-  reads: ['services', 'hosts', 'preset'],
+  reads: ['services', 'hosts', 'preset', 'lab'],
   check: (input) =>
-    input.cluster.existingCeph === undefined ? [] : [ON_TRIAL, ...withoutEffect(input), ...inFiles(input)],
+    input.cluster.existingCeph === undefined ? notInLab(input) : [ON_TRIAL, ...withoutEffect(input), ...inFiles(input)],
 });
 
 const ON_TRIAL: Hit = {
@@ -27,6 +27,20 @@ const ON_TRIAL: Hit = {
   remediation:
     'After apply let hastack use it as your users will, with an image, a volume and an instance: hastack verify.',
 };
+
+function notInLab({ spec }: RuleInput): readonly Hit[] {
+  if (spec.lab?.existingCeph !== true) return [];
+  return [
+    {
+      path: ['lab', 'existingCeph'],
+      on: 'key',
+      severity: 'warning',
+      impact: 'The option has no effect.',
+      message: 'The spec names no existing Ceph for the twins to use.',
+      remediation: 'Remove the line, or write services: { ceph: { existing: { config: ceph/ceph.conf } } }.',
+    },
+  ];
+}
 
 function withoutEffect({ spec }: RuleInput): readonly Hit[] {
   const asked = own(spec.services, 'ceph');

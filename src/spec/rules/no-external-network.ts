@@ -15,7 +15,8 @@ export default specRule({
             path: ['networks'],
             on: 'key',
             message: 'There is no external network.',
-            remediation: 'Add a network with zone: edge, on a second NIC or on a VLAN such as eno1.120.',
+            remediation:
+              'Add a network with zone: edge, on a second NIC or on a VLAN such as eno1.120; or on the same NIC, with prepare: { network: true }.',
           },
         ],
 });

@@ -1,5 +1,7 @@
 // Whoever has to be off before others go on needs a board: members of Pacemaker, for it fences all of them or none, and compute
 // hosts whose instances are to run elsewhere.
+import { hostsWithRole } from '../../model/cluster.ts';
+import { usesSelfFencing } from '../../model/self-fencing.ts';
 import type { Hit, RuleInput } from './rule.ts';
 import { specRule } from './rule.ts';
 
@@ -14,19 +16,26 @@ export default specRule({
 
 const ADD = 'Add to each: bmc: { kind: redfish, address: ... }. Then hastack state bmc asks for the passwords.';
 
+const OR_WATCHDOG = 'Without BMCs, write instance-ha: { fencing: watchdog }.';
+
 const BOTH_WRITE =
   'Two servers that have lost each other would both write to their mirrored disk; so apply makes no mirror without it.';
 
 function membersWithout({ cluster }: RuleInput): readonly Hit[] {
+  if (usesSelfFencing(cluster)) return [];
   const listed = cluster.services['pacemaker']?.['hosts'];
   const members = Array.isArray(listed) ? listed : [];
   const without = cluster.hosts.filter(({ name, bmc }) => bmc === undefined && members.includes(name));
   const impact = 'Pacemaker fences nobody, and no instance of a lost host is started elsewhere: it might run twice.';
+  const isConverged = hostsWithRole(cluster, 'compute').some(({ name }) => members.includes(name));
+  const hasChoice =
+    'instance-ha' in cluster.services && !('drbd' in cluster.services) && members.length >= 3 && isConverged;
   return hit(
     without.map(({ name }) => name),
     {
       message: (names) => `Pacemaker cannot switch ${names} off: no board (bmc) is given.`,
       ...('instance-ha' in cluster.services ? { severity: 'critical', impact } : {}),
+      ...(hasChoice ? { remediation: `${ADD} ${OR_WATCHDOG}` } : {}),
       ...('drbd' in cluster.services ? { severity: 'critical', impact: BOTH_WRITE } : {}),
     },
   );
@@ -48,7 +57,10 @@ function computesWithout({ cluster }: RuleInput): readonly Hit[] {
 
 function hit(
   names: readonly string[],
-  { message, ...rest }: Pick<Hit, 'severity' | 'impact'> & { readonly message: (names: string) => string },
+  {
+    message,
+    ...rest
+  }: Partial<Pick<Hit, 'severity' | 'impact' | 'remediation'>> & { readonly message: (names: string) => string },
 ): readonly Hit[] {
   const [host] = names;
   if (host === undefined) return [];

@@ -1,4 +1,5 @@
 // An even number of members of Pacemaker needs a vote from outside, and only an even number can use it.
+import { usesSelfFencing } from '../../model/self-fencing.ts';
 import { own } from '../lookup.ts';
 import type { Hit, RuleInput } from './rule.ts';
 import { membersOf, specRule } from './rule.ts';
@@ -13,6 +14,8 @@ export default specRule({
 });
 
 function judge({ spec, cluster }: RuleInput): readonly Hit[] {
+  // spec.self-fencing refuses the device.
+  if (usesSelfFencing(cluster)) return [];
   const members = membersOf(cluster, 'pacemaker') ?? [];
   const devices = membersOf(cluster, 'qdevice');
   const isEven = members.length > 0 && members.length % 2 === 0;

@@ -19,6 +19,7 @@ import existingCeph from './existing-ceph.ts';
 import floatingRange from './floating-range.ts';
 import gatewayOutsideNetwork from './gateway-outside-network.ts';
 import hostAggregates from './host-aggregates.ts';
+import hostLinks from './host-links.ts';
 import hostServiceOff from './host-service-off.ts';
 import hostWithoutRoles from './host-without-roles.ts';
 import identityDriver from './identity-driver.ts';
@@ -36,6 +37,7 @@ import missingInterface from './missing-interface.ts';
 import missingService from './missing-service.ts';
 import missingVip from './missing-vip.ts';
 import networkAgents from './network-agents.ts';
+import networkHosts from './network-hosts.ts';
 import noExternalNetwork from './no-external-network.ts';
 import noFencing from './no-fencing.ts';
 import noRecipients from './no-recipients.ts';
@@ -52,6 +54,7 @@ import radosgw from './radosgw.ts';
 import reserveRoom from './reserve-room.ts';
 import roleWithoutEffect from './role-without-effect.ts';
 import routerIdCollision from './router-id-collision.ts';
+import selfFencing from './self-fencing.ts';
 import serviceNeeds from './service-needs.ts';
 import serviceWithoutHosts from './service-without-hosts.ts';
 import shareOutsideNetwork from './share-outside-network.ts';
@@ -93,6 +96,7 @@ export const SPEC_RULES = [
   floatingRange,
   gatewayOutsideNetwork,
   hostAggregates,
+  hostLinks,
   hostServiceOff,
   hostWithoutRoles,
   identityDriver,
@@ -110,6 +114,7 @@ export const SPEC_RULES = [
   missingService,
   missingVip,
   networkAgents,
+  networkHosts,
   noExternalNetwork,
   noFencing,
   noRecipients,
@@ -126,6 +131,7 @@ export const SPEC_RULES = [
   reserveRoom,
   roleWithoutEffect,
   routerIdCollision,
+  selfFencing,
   serviceNeeds,
   serviceWithoutHosts,
   shareOutsideNetwork,
@@ -168,6 +174,7 @@ export type SpecRuleFile =
   | 'floating-range'
   | 'gateway-outside-network'
   | 'host-aggregates'
+  | 'host-links'
   | 'host-service-off'
   | 'host-without-roles'
   | 'identity-driver'
@@ -185,6 +192,7 @@ export type SpecRuleFile =
   | 'missing-service'
   | 'missing-vip'
   | 'network-agents'
+  | 'network-hosts'
   | 'no-external-network'
   | 'no-fencing'
   | 'no-recipients'
@@ -201,6 +209,7 @@ export type SpecRuleFile =
   | 'reserve-room'
   | 'role-without-effect'
   | 'router-id-collision'
+  | 'self-fencing'
   | 'service-needs'
   | 'service-without-hosts'
   | 'share-outside-network'

@@ -4,6 +4,7 @@
 // A VLAN of a port is an interface of its own: the kernel takes its packets out before the bridge sees them.
 import { listed } from '../../lib/text.ts';
 import type { Host } from '../../model/cluster.ts';
+import { uplinkOf } from '../../model/host-links.ts';
 import { own } from '../lookup.ts';
 import type { Hit, RuleInput } from './rule.ts';
 import { specRule } from './rule.ts';
@@ -14,7 +15,7 @@ export default specRule({
   severity: 'critical',
   impact: 'The interface becomes a port of a bridge and its addresses stop answering: ssh and VIPs are cut off.',
   source: 'Open vSwitch FAQ, "Common Configuration Issues"',
-  reads: ['networks', 'uses', 'hosts', 'services', 'preset'],
+  reads: ['networks', 'uses', 'hosts', 'services', 'preset', 'prepare'],
   check: (input) => {
     const places = input.cluster.hosts.flatMap((host) => placesOf(input, host));
     return [
@@ -68,8 +69,8 @@ function judge(input: RuleInput, place: Place): Judged {
 
 function together(place: Place, other: Place): Judged {
   const both = [other.network, place.network].join(' and ');
-  const name = place.interface;
-  if (other.interface !== name) {
+  const name = uplinkOf(place.host, place.interface);
+  if (other.interface !== place.interface) {
     const [port, vlan] = place.port ? [place, other] : [other, place];
     return port.port && vlan.interface.startsWith(`${port.interface}.`)
       ? [{ place: port, found: besideVlan(port, vlan) }]
@@ -78,10 +79,12 @@ function together(place: Place, other: Place): Judged {
   const separate = `a second card, or a VLAN such as ${name}.120`;
   const port = place.port ? place : other;
   if (port.port) {
+    const shareable = place.host.links === undefined && place.port !== other.port && !port.addressed;
+    const share = shareable ? ` Or let hastack bridge ${name} for both: prepare: { network: true }.` : '';
     const found: Found = {
       message: (hosts) =>
         `${both} are both on ${name} of ${hosts}, and Open vSwitch takes ${name} for the instances on ${port.network}.`,
-      remediation: `Name another interface for ${port.network}, one without an address: ${separate}.`,
+      remediation: `Name another interface for ${port.network}, one without an address: ${separate}.${share}`,
     };
     return [{ place: port, found }];
   }

@@ -6,7 +6,7 @@ import { listed } from '../../lib/text.ts';
 import { pathText } from '../positions.ts';
 import type { SpecPath } from '../positions.ts';
 import { unsupportedAdvice } from './unsupported.ts';
-import { describePath, insideOf } from './walk.ts';
+import { describePath, insideOf, requiredAt } from './walk.ts';
 
 export interface Misplaced {
   /** The mapping that they stand in. */
@@ -54,14 +54,15 @@ function besideParent({ schema, path, keys }: Unknown, here: Mapping): Misplaced
   };
 }
 
-/** A host that stands within the one before it. */
+/** A host that stands within the one before it. What would be incomplete beside it is only an unknown key. */
 function belowNeighbour({ schema, path, keys }: Unknown, here: Mapping): Misplaced | undefined {
   const neighbour = path.at(-1);
   const { keys: known } = describePath(schema, path);
+  const required = requiredAt(schema, path);
   const moved = keys.filter((key) => {
     const value = here[key];
     const own = isMapping(value) ? Object.keys(value) : [];
-    return own.length > 0 && own.every((each) => known.includes(each));
+    return own.length > 0 && own.every((each) => known.includes(each)) && required.every((each) => own.includes(each));
   });
   if (neighbour === undefined || moved.length === 0 || !describePath(schema, path.slice(0, -1)).names) return undefined;
   return {

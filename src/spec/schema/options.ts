@@ -147,6 +147,11 @@ export const lab = z
         'Hosts whose twins have a kernel of their own, as a server has: for disks that are mirrored or shared, for what a power cut takes from memory. They start three times slower.',
       )
       .meta({ title: 'a list of hosts', examples: ['[ctl1, ctl2]'] }),
+    existingCeph: value.flag
+      .optional()
+      .describe(
+        'Twins use the Ceph of `services.ceph.existing`, which you run on a twin. Otherwise they get their own.',
+      ),
     config: files.optional().describe('Options for twins only; shown as differences in every report.'),
   })
   .describe('Twin hosts on this machine.');

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { ROLES, NETWORK_USES } from '../../model/cluster.ts';
 import { devices } from './disks.ts';
+import { bondNics } from './prepare.ts';
 import * as value from './values.ts';
 
 export const network = z
@@ -102,6 +103,11 @@ export const host = z
       .optional()
       .describe('Interface by network, where it differs from the one the network names.')
       .meta({ title: 'interfaces by network', examples: ['{ data: bond0 }'] }),
+    bonds: z
+      .record(z.string(), bondNics)
+      .optional()
+      .describe('NICs of a bond of `prepare.bonds`, where they have other names on this host.')
+      .meta({ title: 'NICs by bond', examples: ['{ bond0: [enp1s0, enp2s0] }'] }),
     devices: devices
       .optional()
       .describe('Disks for Ceph or DRBD on this host; overrides `services.ceph.devices` or `services.drbd.devices`.'),

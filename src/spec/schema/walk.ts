@@ -17,10 +17,7 @@ export interface SchemaNote {
 }
 
 export function describePath(root: z.core.$ZodType, path: SpecPath): SchemaNote {
-  const schema = path.reduce<z.core.$ZodType | undefined>(
-    (at, key) => (at === undefined ? undefined : child(at, key)),
-    root,
-  );
+  const schema = schemaAt(root, path);
   if (schema === undefined) return { title: undefined, example: undefined, keys: [] };
   const meant = meantOf(schema);
   return {
@@ -35,6 +32,18 @@ export function describePath(root: z.core.$ZodType, path: SpecPath): SchemaNote 
 export function insideOf(root: z.core.$ZodType, path: SpecPath): readonly string[] {
   const { keys, names = false } = describePath(root, path);
   return names ? ['NAME'] : keys;
+}
+
+/** Keys that the mapping there cannot do without. */
+export function requiredAt(root: z.core.$ZodType, path: SpecPath): readonly string[] {
+  return describePath(root, path).keys.filter((key) => {
+    const schema = schemaAt(root, [...path, key]);
+    return schema !== undefined && !z.safeParse(schema, undefined).success;
+  });
+}
+
+function schemaAt(root: z.core.$ZodType, path: SpecPath): z.core.$ZodType | undefined {
+  return path.reduce<z.core.$ZodType | undefined>((at, key) => (at === undefined ? undefined : child(at, key)), root);
 }
 
 function child(schema: z.core.$ZodType, key: string | number): z.core.$ZodType | undefined {

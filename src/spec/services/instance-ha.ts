@@ -1,4 +1,5 @@
 // Starts the instances of a lost compute host on others.
+import { z } from 'zod';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
 
@@ -6,6 +7,12 @@ export default service({
   title: 'Instance high availability',
   options: {
     atOnce: value.count.optional().describe('Concurrent evacuations from a failed host; 5 unless given.'),
+    fencing: z
+      .enum(['bmc', 'watchdog'])
+      .optional()
+      .describe(
+        '`watchdog`: three or more controllers reset themselves when they lose quorum (diskless SBD) and need no BMC; `bmc` unless given.',
+      ),
     rebuild: value.flag
       .optional()
       .describe(

@@ -41,7 +41,7 @@ export interface OpenStackService {
   readonly packages: string;
   /** Its configuration directory below /etc. */
   readonly directory: string;
-  /** Its schema is created through the MariaDB socket on one of its own hosts. */
+  /** Its schema is created with the `mariadb` command on one of its own hosts. */
   readonly localDatabase?: true;
   /** In no preset: only a cluster with it guards its packages, and its user in Keystone has another name. */
   readonly addOn?: true;

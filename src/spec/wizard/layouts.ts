@@ -84,6 +84,6 @@ export function survivalText(count: number, layout: Layout): readonly string[] {
   }
   return [
     `Any one of the ${plural(count, 'server')} may fail: the APIs fail over.`,
-    'Its instances restart automatically only with instance HA, which needs BMCs.',
+    'Its instances restart automatically only with instance HA, which needs BMCs or watchdogs.',
   ];
 }

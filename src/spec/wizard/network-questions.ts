@@ -130,7 +130,7 @@ export const dnsName: Question = {
 
 export const external: Question = {
   asks: 'In which network shall people reach the instances?',
-  help: 'That of the servers needs a second NIC; with one NIC, give the network of a VLAN. Or none.',
+  help: 'That of the servers, or another one on a second NIC or a VLAN. Or none.',
   usual: (given) => ('value' in beside(given.network, given) ? given.network : NONE),
   take: (answer, given) => {
     const taken = takeNetwork(answer, LEAST_EXTERNAL);
@@ -146,19 +146,36 @@ function beside(answer: string, given: Given): Taken {
 
 export const externalInterface: Question = {
   asks: (given) => `The network card of ${namesWith('network', given)} for that?`,
-  help: 'One without an address: the cloud takes it whole. Or none.',
+  help: 'One without an address, which the cloud takes whole. With only one NIC, name that one. Or none.',
   applies: (given) => isThere(given.external),
   usual: (given) => freeCard(given, ['interface', 'dataInterface']),
   take: (answer, given) => {
     if (isNone(answer)) return { value: NONE };
-    const taken = takeCard(answer, given, ['interface', 'dataInterface']);
-    // A VLAN of their card is another network.
-    const own = given.external === given.network && answer === given.interface;
-    const write = `write another card, or none; a VLAN such as ${answer}.120 needs a network of its own (--external)`;
-    return own && 'wrong' in taken ? { ...taken, write } : taken;
+    if (given.external !== given.network || answer !== given.interface)
+      return takeCard(answer, given, ['interface', 'dataInterface']);
+    const other = [answer, given.dataInterface].find((card) => !isPlainCard(card));
+    if (other === undefined) return { value: answer };
+    return {
+      wrong: `to share ${answer}, hastack must configure ${other}, and cannot tell what that is made of`,
+      write: 'write another card, or none; then see docs/guide/host-preparation.md',
+    };
   },
-  tells: (given) => (given.externalInterface === NONE ? ['Then only the dashboard shows the instances.'] : []),
+  tells: (given) => {
+    if (sharesCard(given))
+      return [`Then apply moves the servers' addresses from ${given.interface} to a bridge on it.`];
+    return given.externalInterface === NONE ? ['Then only the dashboard shows the instances.'] : [];
+  },
 };
+
+/** One NIC carries the servers' addresses and the instances' traffic. */
+export function sharesCard(given: Given): boolean {
+  return hasExternal(given) && given.externalInterface === given.interface;
+}
+
+/** By its name a NIC, or a VLAN on one. */
+export function isPlainCard(card: string): boolean {
+  return !/^(bond|vlan|br|vmbr|hostbr)\d/.test(card);
+}
 
 export const gateway: Question = {
   asks: (given) => `The router's address in ${given.external}?`,

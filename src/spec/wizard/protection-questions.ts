@@ -7,11 +7,12 @@ import { addressText, addressesIn, isThere, ownerOf, quoted } from './addresses.
 import { ENOUGH } from './layouts.ts';
 import { NONE, isNone } from './question.ts';
 import type { Given, Question, Taken } from './question.ts';
-import { chosen, countOf, isPair, namesIn } from './server-questions.ts';
+import { chosen, countOf, isPair, layoutOf, namesIn } from './server-questions.ts';
 
 export const MAIL_PASSWORD_FILE = 'mail.password';
 
 export const hasBmcs = (given: Given): boolean => isThere(given.bmcAddresses);
+export const hasWatchdog = (given: Given): boolean => given.watchdog === 'yes';
 export const hasMail = (given: Given): boolean => isThere(given.mail);
 
 export const bmcAddresses: Question = {
@@ -70,6 +71,21 @@ export const bmcUser: Question = {
   take: (answer) => takeUser(answer, 64),
 };
 
+const WATCHDOG = [
+  { value: 'yes', label: 'Yes', hint: 'each server needs /dev/watchdog; most mainboards have one' },
+  { value: 'no', label: 'No', hint: 'instances stay down until their server returns' },
+];
+
+export const watchdog: Question = {
+  asks: 'Restart the instances of a failed server with watchdog fencing instead?',
+  help: 'A server that loses the others for 20 s resets itself. If their only switch fails, all of them do.',
+  applies: (given) => countOf(given) >= ENOUGH && layoutOf(given) === 'together' && !hasBmcs(given),
+  needs: 'three or more servers with --layout together, and no --bmc-addresses',
+  usual: () => 'no',
+  choices: () => WATCHDOG,
+  take: (answer) => chosen(answer, WATCHDOG),
+};
+
 export const mail: Question = {
   asks: 'A mail address for alerts?',
   help: 'It enables monitoring with Prometheus. Separate several with commas. Or none.',
@@ -106,6 +122,20 @@ export const mailUser: Question = {
   needs: '--mail',
   usual: () => NONE,
   take: (answer) => (isNone(answer) ? { value: NONE } : takeUser(answer, 255)),
+};
+
+const MAIL_TLS = [
+  { value: 'yes', label: 'Yes', hint: 'with a certificate that the servers trust' },
+  { value: 'no', label: 'No', hint: 'alerts reach it unencrypted' },
+];
+
+export const mailTls: Question = {
+  asks: 'Does that relay offer STARTTLS?',
+  applies: (given) => hasMail(given) && !isThere(given.mailUser) && !/:(465|587)$/.test(given.mailServer),
+  needs: 'a --mail-server without --mail-user, on another port than 465 and 587',
+  usual: () => 'yes',
+  choices: () => MAIL_TLS,
+  take: (answer) => chosen(answer, MAIL_TLS),
 };
 
 export const backups: Question = {

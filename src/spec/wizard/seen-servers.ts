@@ -4,6 +4,7 @@ import { formatCidr, parseCidr } from '../../lib/cidr.ts';
 import { grouped } from '../../lib/grouped.ts';
 import { listed, plural } from '../../lib/text.ts';
 import { ENOUGH } from './layouts.ts';
+import { isPlainCard } from './network-questions.ts';
 import { NONE } from './question.ts';
 import { plainName } from '../../lib/plain-name.ts';
 import type { Key } from './question.ts';
@@ -46,7 +47,10 @@ export function answersOf(servers: readonly SeenServer[]): SeenAnswers {
   const own = servers.map(ownPlace);
   const management = common(own);
   const data = secondNetwork(servers, management?.network);
-  const free = freeCard(servers);
+  const spare = freeCard(servers);
+  const plain = [management?.card, data?.card].every((card) => isPlainCard(card ?? ''));
+  const shared = spare === undefined && plain ? management?.card : undefined;
+  const free = spare ?? shared;
   const disks = servers.slice(0, ENOUGH).every(({ emptyDisks }) => emptyDisks > 0) ? 'empty' : 'file';
   return {
     answers: {
@@ -60,7 +64,8 @@ export function answersOf(servers: readonly SeenServer[]): SeenAnswers {
     notes: [
       ...(management === undefined ? [`the servers are in different networks: ${listed([...new Set(own.map((place) => place?.network ?? 'none'))])}`] : []),
       ...unevenMemory(servers),
-      ...otherCards(servers, own, management?.card),
+      ...otherCards(servers, own, { usual: management?.card, shared: shared !== undefined }),
+      ...(shared === undefined ? [] : [`no other network card is free on all of them: instances share ${shared}, which apply puts into a bridge`]),
       ...(free === undefined ? ['no network card without an address is free on all of them: instances are not reached from outside until there is one'] : []),
       ...servers.filter(({ board }) => board).map(({ name }) => `${name} has a BMC, which fencing can use (--bmc-addresses)`),
       ...(disks === 'file' ? [`no empty disk on each of the first ${plural(Math.min(ENOUGH, servers.length), 'server')}: Ceph can use a file instead, DRBD cannot`] : []),
@@ -129,12 +134,14 @@ function freeCard(servers: readonly SeenServer[]): string | undefined {
 function otherCards(
   servers: readonly SeenServer[],
   places: readonly (Place | undefined)[],
-  usual: string | undefined,
+  { usual, shared }: { readonly usual: string | undefined; readonly shared: boolean },
 ): readonly string[] {
   return servers.flatMap(({ name }, index) => {
     const card = places[index]?.card;
     if (card === undefined || usual === undefined || card === usual) return [];
-    return [`${name} has its address on ${card}: write interfaces: { management: ${card} } there`];
+    return [
+      `${name} has its address on ${card}: write interfaces: { management: ${card}${shared ? `, external: ${card}` : ''} } there`,
+    ];
   });
 }
 

@@ -3,7 +3,7 @@
 import { indent } from '../../lib/text.ts';
 import { isThere } from './addresses.ts';
 import { ENOUGH } from './layouts.ts';
-import { MAIL_PASSWORD_FILE, hasBmcs, hasMail } from './protection-questions.ts';
+import { MAIL_PASSWORD_FILE, hasBmcs, hasMail, hasWatchdog } from './protection-questions.ts';
 import { NONE } from './question.ts';
 import type { Given } from './question.ts';
 import { countOf, isPair, namesIn } from './server-questions.ts';
@@ -56,8 +56,14 @@ function ceph(given: Given): readonly string[] {
 /** The preset of a pair already has it. */
 function instanceHa(given: Given): readonly string[] {
   if (countOf(given) < ENOUGH) return [];
+  if (hasWatchdog(given)) {
+    return [
+      '# restarts the instances of a failed server; one that loses quorum resets itself (docs/guide/watchdog-fencing.md)',
+      'instance-ha: { fencing: watchdog }',
+    ];
+  }
   return [
-    '# restarts the instances of a failed server; needs a `bmc` on every host (docs/guide/instance-ha.md)',
+    '# restarts the instances of a failed server; needs a `bmc` on every host, or watchdogs (docs/guide/instance-ha.md)',
     `${hasBmcs(given) ? '' : '# '}instance-ha: true`,
   ];
 }
@@ -73,6 +79,6 @@ function monitoring(given: Given): readonly string[] {
   return [
     comment,
     'monitoring:',
-    `  mail: { to: [${to.join(', ')}], server: ${JSON.stringify(given.mailServer)}${login} }`,
+    `  mail: { to: [${to.join(', ')}], server: ${JSON.stringify(given.mailServer)}${login}${given.mailTls === 'no' ? ', tls: false' : ''} }`,
   ];
 }

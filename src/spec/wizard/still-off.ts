@@ -13,6 +13,7 @@ export type Gap = Pick<Finding, 'message' | 'impact' | 'remediation'>;
 const RULES: readonly `spec.${SpecRuleFile}`[] = [
   'spec.no-external-network',
   'spec.protection-off',
+  'spec.no-fencing',
   'spec.instance-ha-local-disks',
   'spec.alerts-unheard',
   'spec.no-recipients',

@@ -6,7 +6,7 @@ import { PAIR_AVAILABILITY, twoNodeDrbd } from '../presets/two-node-drbd.ts';
 import { addressesIn, isThere } from './addresses.ts';
 import { backupText } from './backup-text.ts';
 import { ENOUGH, layoutText, serversOf, survivalText } from './layouts.ts';
-import { hasExternal } from './network-questions.ts';
+import { hasExternal, sharesCard } from './network-questions.ts';
 import { NONE } from './question.ts';
 import type { Given } from './question.ts';
 import { countOf, isPair, layoutOf, namesIn } from './server-questions.ts';
@@ -19,6 +19,7 @@ export function cloudText(given: Given): string {
   return document(
     head(given),
     networks(given),
+    ...(sharesCard(given) ? [PREPARE] : []),
     vips(given),
     hosts(given),
     ...targets(given),
@@ -62,12 +63,15 @@ function networks(given: Given): string {
       : []),
     ...(hasExternal(given)
       ? [
-          `  # people reach the instances here, at the addresses of \`floating\`; the cloud takes the whole card, which has no address`,
+          `  # people reach the instances here, at the addresses of \`floating\`; ${sharesCard(given) ? 'they share the card of the servers' : 'the cloud takes the whole card, which has no address'}`,
           `  external: { cidr: ${external}, zone: edge, interface: ${word(given.externalInterface)}, gateway: ${given.gateway}, floating: ${given.floating} }`,
         ]
       : []),
   ].join('\n');
 }
+
+const PREPARE = `# hastack configures the interfaces of the servers, and puts a bridge on the shared card: docs/guide/host-preparation.md
+prepare: { network: true }`;
 
 function vips(given: Given): string {
   const { vip, internalVip, dnsName, data } = given;

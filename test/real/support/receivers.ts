@@ -16,15 +16,17 @@ export interface Heard {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
+type Place = Pick<Deployment, 'directory' | 'inLab'>;
+
 export class Receivers {
-  readonly #cluster: Deployment;
+  readonly #cluster: Place;
   readonly #address: string;
   readonly #mails: string;
   readonly #hook: ChildProcess;
   #mail: ChildProcess;
   #text = '';
 
-  constructor(cluster: Deployment, address: string) {
+  constructor(cluster: Place, address: string) {
     this.#cluster = cluster;
     this.#address = address;
     this.#mails = join(cluster.directory, 'mail');

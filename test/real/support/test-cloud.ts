@@ -5,6 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
 import type { Lab } from '../../../src/lab/context.ts';
 import { guestImage } from '../../../src/lab/guest-image.ts';
+import { startExternalCeph, writeCephPlaceholders } from './external-ceph.ts';
 import { run, say } from './lab-tools.ts';
 import { TWINS } from './running-twins.ts';
 import { writeDirectoryFiles } from './slapd.ts';
@@ -41,7 +42,9 @@ export class TestCloud {
   async up(program?: string): Promise<void> {
     if (TWINS !== undefined) return;
     await this.hastack('lab up', { program });
-    await copyFile(await guestImage(await this.lab()), join(dirname(this.original), 'guest.raw'));
+    const lab = await this.lab();
+    await copyFile(await guestImage(lab), join(dirname(this.original), 'guest.raw'));
+    if (lab.cluster.existingCeph !== undefined) await startExternalCeph(lab, dirname(this.original));
   }
 
   async lab(): Promise<Lab> {
@@ -104,6 +107,7 @@ async function writeSpec(text: string): Promise<string> {
   // The guest image is built by the lab: until it is up, guest.raw is blank too.
   for (const image of ['blank.raw', 'guest.raw']) await writeFile(join(directory, image), Buffer.alloc(2 ** 20));
   writeDirectoryFiles(directory);
+  writeCephPlaceholders(directory);
   await writeFile(join(directory, 'backups.key'), 'the key of the twins\n');
   await writeFile(join(directory, 'cluster.yaml'), text);
   return join(directory, 'cluster.yaml');

@@ -52,6 +52,23 @@ async function warningsOfApply(file: string): Promise<string> {
     .join('\n');
 }
 
+describe('watchdog fencing', () => {
+  const spec = '../../real/specs/no-bmc';
+
+  it('evacuates a lost or isolated host within two minutes, and a network outage resets all', async () => {
+    const { cells, outcomes } = await simulated(spec);
+    expect(cells('host/srv1', 'instance-survival')).toBe('1.8 min');
+    expect(cells('host/srv1/isolated', 'instance-survival')).toBe('1.8 min');
+    expect(cells('network/management', 'instance-survival')).toBe('down');
+    expect(outcomes).toEqual(['3 image reboots', '3 volume reboots']);
+  });
+
+  it('needs no power for a BMC', async () => {
+    const racks: Edit = [/(srv(\d): \{)/g, '$1 domains: { rack: r$2 },'];
+    expect((await simulated(spec, racks, promise('instance-survival', 'rack'))).report.brokenPromises).toEqual([]);
+  });
+});
+
 describe('local disks', () => {
   it('break the promise of survival, which apply only warns about', async () => {
     const { file, exit, report, cells, outcomes } = await simulated('local-disks');

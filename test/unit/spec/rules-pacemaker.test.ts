@@ -39,6 +39,18 @@ const CASES: readonly RuleCase[] = [
     says: /Instances of cmp1 do not run elsewhere/,
     follow: [['data: 10.2.0.21 }', 'data: 10.2.0.21 }, bmc: { kind: redfish, address: 10.9.0.21 }']],
   },
+  {
+    rule: 'self-fencing',
+    why: 'watchdog fencing with other votes',
+    edits: [
+      ['  keystone: {', '  instance-ha: { fencing: watchdog }\n  keystone: {'],
+      ['ctl3: { roles: [control', 'ctl3: { roles: [compute, control'],
+      ['config:\n', 'config:\n  corosync.conf: { quorum: { two_node: 1 } }\n'],
+    ],
+    line: 'corosync.conf:',
+    says: /needs a plain majority, which two_node may change/,
+    follow: [['  corosync.conf: { quorum: { two_node: 1 } }\n', '']],
+  },
   ...['nova', 'instance-ha'].map((service): RuleCase => ({
     rule: 'instance-ha-hosts',
     why: `a member of Pacemaker without ${service}`,
@@ -136,9 +148,7 @@ it('every member asks the arbiter for its vote', () => {
 it('simulates what it refuses to deploy for the places of its services', () => {
   const places = '  instance-ha: true\n  nova: { hosts: [ctl1] }\n  galera: { hosts: [ctl3] }\n  keystone: {';
   const check = checkSpec(GOOD.replace('  keystone: {', places), 'apart.yaml');
-  expect(check.findings.map(({ rule }) => rule)).toEqual(
-    expect.arrayContaining(['spec.database-elsewhere', 'spec.instance-ha-hosts']),
-  );
+  expect(check.findings.map(({ rule }) => rule)).toContain('spec.instance-ha-hosts');
   expect(() => requireCluster(check)).toThrow(/apart\.yaml/);
   expect(requirePlanned(check).services['nova']).toMatchObject({ hosts: ['ctl1'] });
 });

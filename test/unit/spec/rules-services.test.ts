@@ -36,8 +36,13 @@ const SERVICES: readonly RuleCase[] = [
   },
   {
     rule: 'database-elsewhere',
-    why: 'Keystone on none of the hosts of Galera',
-    edits: [['  keystone: {', '  galera: { hosts: [ctl3] }\n  keystone: { hosts: [ctl1, ctl2],']],
+    why: 'Keystone on none of the hosts of Galera, beside a mirror',
+    edits: [
+      [
+        '  keystone: {',
+        '  drbd: { hosts: [ctl1, ctl2] }\n  galera: { hosts: [ctl3] }\n  keystone: { hosts: [ctl1, ctl2],',
+      ],
+    ],
     line: 'galera:',
     says: /sets keystone up only on a host that has the database; that is on ctl3/,
     follow: [['hosts: [ctl3]', 'hosts: [ctl1, ctl2, ctl3]']],

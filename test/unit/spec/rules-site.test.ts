@@ -13,6 +13,17 @@ const STORAGE: RuleCase['edits'] = [
 
 const CASES: readonly RuleCase[] = [
   {
+    rule: 'host-links',
+    why: 'a bond without members',
+    edits: [
+      ['interface: eno2', 'interface: bond0.20'],
+      ['', 'prepare: { network: true }\n'],
+    ],
+    line: 'bond0.20',
+    says: /bond0 is not declared/,
+    follow: [['network: true', 'network: true, bonds: { bond0: { nics: [eno2, eno4] } }']],
+  },
+  {
     rule: 'idle-network',
     why: 'named after a use',
     edits: STORAGE,

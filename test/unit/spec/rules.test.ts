@@ -22,6 +22,7 @@ describe('rules over a spec', () => {
       'cloud',
       'monitoring',
       'site',
+      'placement',
       'swift',
       'radosgw',
       'desktops',

@@ -43,7 +43,7 @@ class Agent:
         self.targets = Targets(system, self.cloud)
         self.context = Context(system, settings, self.cluster, self.cloud, self.targets)
         self.watcher = Watcher(system, settings, self.cluster)
-        self.bmcs = {name: Bmc(system, name, host) for name, host in settings.hosts.items()}
+        self.bmcs = {name: Bmc(system, name, host) for name, host in settings.hosts.items() if host.agent}
         self.hosts: dict[str, ComputeHost] = {}
         self.fenced_since: dict[str, float] = {}
         self.is_busy = False
@@ -71,6 +71,7 @@ class Agent:
     def stand_by(self) -> None:
         self.hosts, self.fenced_since, self.is_busy, self.reconciled = {}, {}, False, -math.inf
         self.cluster.acknowledged.clear()
+        self.cluster.away.clear()
         self.system.publish(self.settings.report, None)
 
     def lead(self) -> None:
@@ -135,7 +136,7 @@ class Agent:
     def power_on_controllers(self, fenced: dict[str, Fencing]) -> None:
         """Nova may be down for want of the fenced controller. Its gate holds its instances until Nova answers."""
         now = self.system.monotonic()
-        for host in sorted(self.cluster.members & fenced.keys()):
+        for host in sorted(self.cluster.members & fenced.keys() & self.bmcs.keys()):
             is_overdue = now - max(self.fenced_since[host], self.reconciled) >= WITHOUT_NOVA_DEADLINE
             if is_overdue and not fenced[host].is_confirmed and self.bmcs[host].power_on_is_due(WITHOUT_NOVA_DEADLINE):
                 if not self.cluster.is_in_maintenance(host):

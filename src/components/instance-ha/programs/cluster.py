@@ -4,6 +4,7 @@
 Sources: Pacemaker 3.0, controld_remote_ra.c (node_fenced), fenced_remote.c; cibadmin(8), stonith_admin(8)
 """
 import math
+import re
 from dataclasses import dataclass
 from datetime import datetime
 from xml.etree import ElementTree
@@ -47,6 +48,10 @@ class Cluster:
         self.stored: dict[str, str] = {}
         # Members whose FENCING_SEEN is up to date.
         self.acknowledged: set[str] = set()
+        # Of absent members that fence themselves: Corosync's membership, and since when it has been that.
+        self.away: dict[str, tuple[list[str], float]] = {}
+        # Those of them that have been away for long enough to have reset.
+        self.have_reset: set[str] = set()
 
     def is_leader(self) -> bool:
         """The designated controller of the partition with quorum."""
@@ -85,11 +90,27 @@ class Cluster:
                     found[host] = Fencing(when, self.last_fencing(host).is_confirmed)
         absent = self.absent_members()
         self.acknowledged -= absent
+        self.time_absences(absent)
         for host in sorted(absent):
             last = self.last_fencing(host)
             if self.is_new(host, last):
                 found[host] = last
         return found
+
+    def time_absences(self, absent: set[str]) -> None:
+        """Watchdog fencing only waits. It succeeds even if the host has returned meanwhile, which restarts its timer.
+
+        Join counts reveal a return between two looks.
+        """
+        hosts = {host for host in absent if self.settings.hosts[host].resets_within}
+        self.have_reset, before = set(), self.system.monotonic()
+        statistics = self.output("corosync-cmapctl", "runtime.members.") if hosts else ""
+        membership = sorted(re.findall(r"^runtime\.members\.\d+\.(?:join_count|status) .*", statistics, re.MULTILINE))
+        known = {host: each for host, each in self.away.items() if membership and each[0] == membership}
+        self.away = {host: known.get(host, (membership, self.system.monotonic())) for host in hosts}
+        self.have_reset = {
+            host for host, (_, since) in self.away.items() if before - since >= self.settings.hosts[host].resets_within
+        }
 
     def acknowledge_returns(self, fenced: set[str]) -> None:
         """Without this, a member's next clean shutdown would look like its last fencing."""

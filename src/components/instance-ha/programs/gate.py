@@ -29,10 +29,14 @@ class Gate:
     awaits_cluster: bool
     client: Any
     run: Callable[..., subprocess.CompletedProcess[str]]
+    # A member that has never had quorum since its boot is not reset by sbd, whatever the others assume.
+    fences_itself: bool = False
 
     def obstacle(self) -> str:
         """Why nova-compute must not start; empty if it may."""
         try:
+            if self.fences_itself and not self.has_quorum():
+                return "this host has not joined a Pacemaker cluster with quorum"
             if self.awaits_cluster and not self.has_rejoined():
                 return "Pacemaker has not connected to this host yet"
             return "the instances of this host are being evacuated" if self.is_evacuating() else ""
@@ -42,6 +46,11 @@ class Gate:
     def has_rejoined(self) -> bool:
         """The query goes through the cluster's connection to this host."""
         node = f"/cib[@have-quorum='1']/status/node_state[@uname='{self.host}'][not(@node_fenced > 0)]"
+        return self.run("cibadmin", "--query", "--no-children", "--xpath", node).returncode == 0
+
+    def has_quorum(self) -> bool:
+        """What sbd looks at. have-quorum survives a reboot, dc-uuid does not."""
+        node = f"/cib[@have-quorum='1'][@dc-uuid]/status/node_state[@uname='{self.host}'][@join='member']"
         return self.run("cibadmin", "--query", "--no-children", "--xpath", node).returncode == 0
 
     def is_evacuating(self) -> bool:
@@ -59,7 +68,8 @@ def main() -> None:
     if config["watchdog"] and run("systemctl", "is-system-running").stdout.strip() in ("initializing", "starting"):
         BOOT_NOTE.touch()
     awaits_cluster = config["watchdog"] and BOOT_NOTE.exists()
-    gate = Gate(config["host"], config["evacuating"], awaits_cluster, connect(config["nova_config"]), run)
+    client = connect(config["nova_config"])
+    gate = Gate(config["host"], config["evacuating"], awaits_cluster, client, run, config.get("fences_itself", False))
     logged = ""
     while obstacle := gate.obstacle():
         if obstacle != logged:

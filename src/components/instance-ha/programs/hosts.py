@@ -78,6 +78,10 @@ class ComputeHost:
 
     def power(self) -> Power:
         """OFF also if the operator or the watchdog vouches for it."""
+        if self.fencing and self.name in self.cluster.away:
+            # After its reset its gate stays closed. An answer may also mean that its watchdog has failed.
+            has_reset = self.name in self.cluster.have_reset and self.name in self.watcher.missed
+            return Power.OFF if has_reset else Power.UNKNOWN
         if not self.fencing or not self.bmc:
             return Power.ON
         # The last ping may precede the fencing, so an answer alone does not mean "on".

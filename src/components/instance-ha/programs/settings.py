@@ -10,9 +10,11 @@ class Host:
     address: str
     is_member: bool
     watchdog: bool
-    # The fence agent, and the input that makes it report the power state.
-    agent: str
-    input: str
+    # The fence agent, and the input that makes it report the power state. Empty without a BMC.
+    agent: str = ""
+    input: str = ""
+    # Of a member that fences itself: seconds out of the cluster after which it has reset.
+    resets_within: float = 0
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,7 @@ from api_model import Api, Response
 from cleanup import clean_up
 from gate import Gate
 from nova_model import Instance, Nova
-from pacemaker_model import NO_MATCH, Pacemaker
+from pacemaker_model import NO_MATCH, SELF_FENCE_TIMEOUT, Pacemaker
 from settings import Host, Settings
 from system import System
 from world import Machine, Violation, World
@@ -53,6 +53,8 @@ class Deployment:
             each.name: Host(each.name, each.name in controllers, each.has_watchdog, "fence_redfish", each.name)
             for each in machines
         }
+        for member in (each.name for each in machines if each.fences_itself):
+            hosts[member] = Host(member, True, True, resets_within=SELF_FENCE_TIMEOUT)
         stores = {each.name: each.store for each in machines if each.store}
         at_once, rebuild = self.options.get("at_once", 5), self.options.get("rebuild", False)
         return Settings(name, at_once, rebuild, hosts, stores, EVACUATING, RELEASED, "report.json")
@@ -77,7 +79,8 @@ class Deployment:
             is_connected = self.pacemaker.nodes[machine.name].is_online and self.pacemaker.has_quorum
             return CompletedProcess(argv, 0 if is_connected else NO_MATCH)
 
-        gate = Gate(machine.name, EVACUATING, is_boot and machine.has_watchdog, self.api, cibadmin)
+        awaits_cluster = is_boot and machine.has_watchdog
+        gate = Gate(machine.name, EVACUATING, awaits_cluster, self.api, cibadmin, machine.fences_itself)
         steps = self.nova.start_compute(machine, lambda: gate.obstacle() if machine.has_link else "no link")
         cleanup = clean_up(self.api, machine.name, RELEASED, lambda: self.restart_compute(machine))
         self.world.spawn(itertools.chain(steps, cleanup), machine)

@@ -6,6 +6,9 @@ from world import Machine, World
 
 NO_MATCH = 105
 WATCHDOG_TIMEOUT = 90
+# Of members that fence themselves: until the reset, and until the others assume it. This is the worst case, in which
+# only sbd resets a host without quorum. Pacemaker normally does so at once.
+RESET_AFTER, SELF_FENCE_TIMEOUT = 29, 50
 CLOCKS = [(0.0, 0, "Z"), (-0.4, -5, " -05:00"), (1.3, 1, " +01:00")]
 
 
@@ -18,6 +21,11 @@ class Node:
     # Time and delegate of each fencing.
     history: list[tuple[float, str]] = field(default_factory=list)
     attributes: dict[str, str] = field(default_factory=dict)
+    joins: int = 1
+    # Of a member that fences itself: it has had quorum since its boot, when it last had, and when its fencing began.
+    is_armed: bool = True
+    fed: float = 0
+    awaited: float = 0
 
 
 class Pacemaker:
@@ -26,7 +34,7 @@ class Pacemaker:
         self.controllers = controllers
         self.leader = controllers[0]
         self.has_quorum = True
-        self.nodes = {name: Node() for name in world.machines}
+        self.nodes = {name: Node(fed=world.now) for name in world.machines}
         self.properties: dict[str, str] = {}
 
     def members(self) -> list[str]:
@@ -44,6 +52,8 @@ class Pacemaker:
             self.elect()
         for name, node in self.nodes.items():
             machine = self.world.machines[name]
+            if machine.fences_itself:
+                self.self_fence(machine, node)
             if node.is_online:
                 if not machine.answers:
                     node.is_online, node.failed = False, self.world.now
@@ -51,8 +61,28 @@ class Pacemaker:
                 if machine.answers:
                     self.world.note(f"{name} rejoins")
                     node.is_online, node.failed, node.fenced = True, 0, 0
-                elif node.failed:
+                    node.joins, node.is_armed, node.fed = node.joins + 1, True, self.world.now
+                elif node.failed and not machine.fences_itself:
                     self.fence(machine)
+
+    def self_fence(self, machine: Machine, node: Node) -> None:
+        """The host's timer starts anew when it rejoins. The others' wait does not, and always ends in success."""
+        now = self.world.now
+        node.is_armed = node.is_armed and machine.is_booted
+        if node.is_online and machine.answers and self.has_quorum:
+            node.fed = now
+        is_over = node.awaited and now - node.awaited >= SELF_FENCE_TIMEOUT
+        if node.is_armed and (now - node.fed >= RESET_AFTER or (is_over and node.fed == now)):
+            node.is_armed = False
+            self.world.power_off(machine)
+            self.world.power_on(machine)
+        if not self.has_quorum:
+            node.awaited = 0
+        elif is_over:
+            node.awaited = 0
+            self.record_fencing(machine.name, "")
+        elif node.failed and not node.awaited:
+            node.awaited = now
 
     def fence(self, machine: Machine) -> bool:
         was_on, failed = machine.is_on, self.nodes[machine.name].failed
@@ -86,6 +116,13 @@ class Pacemaker:
             case ("crm_node", "--list", _):
                 states = {name: "member" if node.is_online else "lost" for name, node in self.nodes.items()}
                 return document([f'<node name="{name}" state="{state}"/>' for name, state in states.items()])
+            case ("corosync-cmapctl", "runtime.members."):
+                members = [node for name, node in self.nodes.items() if name in self.controllers]
+                return 0, "".join(
+                    f"runtime.members.{number}.join_count (u32) = {node.joins}\n"
+                    f"runtime.members.{number}.status (str) = {'joined' if node.is_online else 'left'}\n"
+                    for number, node in enumerate(members)
+                )
             case ("cibadmin", *_):
                 return document(self.query(argv[-1]))
             case ("crm_attribute", *_):

@@ -38,12 +38,14 @@ SABOTAGE = {
 
 
 class Run:
-    def __init__(self, seed: int) -> None:
+    def __init__(self, seed: int, self_fencing: bool) -> None:
         dice = self.dice = random.Random(f"layout {seed}")
-        is_converged = dice.random() < 0.4
+        is_converged = dice.random() < 0.4 or self_fencing
         machines = [Machine(f"host{n}") for n in range(1, dice.randint(3, 5) + 1)]
         for machine in machines[3 if is_converged else 0:]:
             machine.has_watchdog = dice.random() < 0.2
+        for machine in machines[:3]:
+            machine.fences_itself = self_fencing
         if dice.random() < 0.2:
             machines[-1].store = ""
         instances = [self.draw_instance(f"vm{n}", machines[0] if n < 2 else dice.choice(machines)) for n in range(6)]
@@ -56,6 +58,7 @@ class Run:
         # If every host came back, an agent that does nothing would pass.
         self.world.spawn(self.break_host(machines[0]) if dice.random() < 0.3 else self.fault("power", machines[0], 0))
         kinds = ["power", "power", "link", "link", "BMC", "switch on", "switch on", "leader", "leader", "API", "crash"]
+        kinds += ["flap"] * 3 if self_fencing else []
         for _ in range(dice.randint(1, 8)):
             self.world.spawn(self.fault(dice.choice(kinds), dice.choice(machines), dice.triangular(0, 240, 40)))
 
@@ -69,7 +72,7 @@ class Run:
     def break_host(self, machine: Machine) -> Iterator[float]:
         machine.is_broken, machine.has_bmc = True, self.dice.random() < 0.7
         self.world.power_off(machine)
-        if not machine.has_bmc and not machine.has_watchdog:
+        if not machine.has_bmc and not machine.has_watchdog and not machine.fences_itself:
             yield self.dice.uniform(30, 200)
             self.cloud.pacemaker.record_fencing(machine.name, "a human")
 
@@ -84,6 +87,10 @@ class Run:
             setattr(owner, name, value)
             yield duration
             setattr(owner, name, not value)
+        elif kind == "flap":
+            for has_link in (False, True) * 2:
+                machine.has_link = has_link
+                yield self.dice.uniform(5, 50) if has_link else self.dice.choice([10, 20, duration])
         elif kind == "power":
             self.world.power_off(machine)
             yield duration
@@ -140,6 +147,7 @@ def main() -> int:
     parser.add_argument("--seeds", type=int, default=10_000, help="number of runs (default: 10000)")
     parser.add_argument("--first", type=int, default=0, help="first seed")
     parser.add_argument("--replay", type=int, metavar="SEED", help="print the timeline of one run")
+    parser.add_argument("--self-fencing", action="store_true", help="controllers have watchdogs instead of BMCs")
     parser.add_argument("--sabotage", choices=SABOTAGE, help="remove a safeguard")
     parser.add_argument("--until", metavar="TEXT", help="stop at the first violation that contains TEXT")
     options = parser.parse_args()
@@ -147,7 +155,7 @@ def main() -> int:
         mock.patch(*SABOTAGE[options.sabotage]).start()
     outcomes: Counter[str] = Counter()
     for seed in range(options.first, options.first + options.seeds) if options.replay is None else [options.replay]:
-        run = Run(seed)
+        run = Run(seed, options.self_fencing)
         try:
             outcomes[run.finish()] += 1
         except Violation as violation:

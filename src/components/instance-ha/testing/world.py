@@ -18,6 +18,7 @@ class Machine:
     name: str
     store: str = "rbd"
     has_watchdog: bool = False
+    fences_itself: bool = False
     is_on: bool = True
     is_broken: bool = False
     is_booted: bool = True

@@ -1,4 +1,5 @@
 // Pacemaker, where it starts the services or fences hosts.
+import { usesSelfFencing } from '../../../model/self-fencing.ts';
 import { UNCLEAN_ATTRIBUTE } from '../../pacemaker/cluster-state.ts';
 import type { Alerts } from './alert.ts';
 
@@ -22,7 +23,8 @@ export const pacemaker: Alerts = (ctx) =>
           name: 'HostUnclean',
           severity: 'critical',
           expr: `label_replace(max by (node) (ha_cluster_pacemaker_nodes{status="unclean"} or ${UNCLEAN_REMOTES}), "host", "$1", "node", "(.*)") == 1`,
-          lasts: '1m',
+          // Watchdog fencing takes a minute when it works.
+          lasts: usesSelfFencing(ctx.cluster) ? '2m' : '1m',
           summary: 'Pacemaker cannot fence {{ $labels.node }} (STONITH), which is UNCLEAN',
           users: 'Instances of this host stay off: they might run twice.',
           remedy:

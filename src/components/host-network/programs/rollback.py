@@ -1,0 +1,87 @@
+"""The state of the network before a change, and the way back to it. Safe to run twice, and at boot."""
+import json
+import time
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any
+
+import arp
+import files
+import ifupdown
+import links
+import networkd
+import peers
+import routes
+from links import Failed, succeeds
+
+Snapshot = dict[str, Any]
+NAME = "snapshot.json"
+KEEPALIVED = "keepalived.service"
+ROUNDS = 8
+
+
+def keep(scope: set[str], vips: list[str], neighbours: list[str]) -> None:
+    """Of all links: a second run may change others before the first was rolled back."""
+    live = links.read(vips)
+    paths = [*networkd.own_paths(), *routes.paths(), ifupdown.RESOLVERS, arp.FILE]
+    gateways = [route["gateway"] for route in routes.read(scope) if "gateway" in route]
+    snapshot = {
+        # The links that may differ from the snapshot: none until a change begins, and none once it is rolled back.
+        "scope": [],
+        "arp": arp.LIVE.read_text(),
+        "vips": vips,
+        "links": [asdict(link) for link in live.values()],
+        "routes": routes.read(set(live)),
+        "files": {path: files.text_of(path) for path in paths} | ifupdown.texts(),
+        "raised": ifupdown.raised(set(live)),
+        "networkd": {"enabled": networkd.is_enabled(), "active": networkd.is_active()},
+        "keepalived": succeeds("systemctl", "--quiet", "is-active", KEEPALIVED),
+        "answered": peers.reachable(neighbours + gateways),
+    }
+    save(snapshot)
+
+
+def save(snapshot: Snapshot) -> None:
+    files.write({NAME: json.dumps(snapshot)})
+
+
+def load() -> Snapshot:
+    snapshot: Snapshot = json.loads(Path(NAME).read_text())
+    return snapshot
+
+
+def restore() -> None:
+    snapshot = load()
+    scope = set(snapshot["scope"])
+    if not scope:
+        return
+    before = {name: link for name, link in links.named(snapshot["links"]).items() if name in scope}
+    files.write(dict.fromkeys(networkd.own_paths() + routes.paths()) | snapshot["files"])
+    links.clear(before, scope, snapshot["vips"])
+    networkd.restore(**snapshot["networkd"])
+    # Until then systemd-networkd went by the other files, and may have put something back.
+    links.clear(before, scope, snapshot["vips"])
+    ifupdown.bring_up([name for name in snapshot["raised"] if ifupdown.device(name) in scope])
+    settle(snapshot, before)
+    arp.set_ignore(snapshot["arp"])
+    if snapshot["keepalived"]:
+        succeeds("systemctl", "--no-block", "start", KEEPALIVED)
+    save(snapshot | {"scope": []})
+
+
+def settle(snapshot: Snapshot, before: links.Links) -> None:
+    """systemd-networkd works on the same links meanwhile, so this ends only when two looks in a row find nothing."""
+    scope, quiet = set(snapshot["scope"]), 0
+    for _ in range(ROUNDS):
+        live = links.read(snapshot["vips"])
+        commands = links.removals(live, before, scope) or links.additions(live, before)
+        lost = routes.missing([each for each in snapshot["routes"] if each.get("dev") in scope], routes.read(scope))
+        commands += map(routes.addition, lost)
+        quiet = 0 if commands else quiet + 1
+        if quiet == 2:
+            return
+        for command in commands:
+            succeeds("ip", *command)
+        time.sleep(0.5)
+    if commands:
+        raise Failed(f"the rollback is incomplete: ip {' '.join(commands[0])} has no effect")

@@ -1,0 +1,90 @@
+// Adds to the desired state what must no longer be there: units and catalogue entries of services that have left the spec. Pure.
+// The units are stopped after all other components. By then nobody is configured to use them, and Pacemaker has dropped
+// them from its resources, so it sees no failure. A run that fails earlier, cannot reach a host or has `--limit`
+// stops nothing.
+import { adminAuth } from '../components/oslo/admin.ts';
+import { regionOf } from '../components/oslo/identity.ts';
+import { COMPONENTS } from '../components/registry.gen.ts';
+import { retiredUnits } from '../components/shared/retired-units.ts';
+import { memberGroups, unitsOn } from '../engine/desired.ts';
+import type { DesiredComponent, DesiredState } from '../engine/desired.ts';
+import type { Resource } from '../model/resource.ts';
+import { fullUnitName } from '../model/unit.ts';
+import { keystoneRetiredService } from '../resources/keystone.ts';
+import { clusterContext, contributionsOf } from './context.ts';
+import type { ContextInput, Deployed } from './context.ts';
+
+/** Shell patterns. A stamp alone is not enough: a later release may have written it, for a unit that the cluster needs. */
+export const KNOWN_UNITS: readonly string[] = [
+  ...new Set([
+    'hastack-*',
+    ...COMPONENTS.flatMap(({ units = [] }) => units.map((name) => name.replace(/\.service$/, ''))),
+    ...COMPONENTS.flatMap(({ templates = [] }) => templates.map((name) => `${name}*`)),
+  ]),
+];
+
+export function withRetired(input: ContextInput, state: DesiredState, limit?: readonly string[]): DesiredState {
+  const common = { quorums: quorumUnits(state), known: KNOWN_UNITS, limited: limit !== undefined };
+  const resources = state.hosts.map((host) => {
+    const wanted = unitsOn(state.components, host).map(({ name }) => name);
+    return [host, [retiredUnits({ ...common, host, wanted, certificates: spareCertificates(input, host) })]] as const;
+  });
+  const last: DesiredComponent = {
+    id: 'retired',
+    title: 'Services that left the spec',
+    after: state.components.map(({ id }) => id),
+    steps: [{ on: 'each', resources: new Map(resources) }],
+    onlyWhenComplete: true,
+  };
+  const components = state.components.map((each) => (each.id === 'keystone' ? withCatalogue(input, each) : each));
+  return { ...state, components: [...components, last] };
+}
+
+function quorumUnits({ components, hosts }: DesiredState): readonly string[] {
+  const quorums = components.filter((each) =>
+    memberGroups({ components: [each] }).some(({ kind }) => kind === 'quorum'),
+  );
+  return [...new Set(hosts.flatMap((host) => unitsOn(quorums, host).map(({ name }) => name)))];
+}
+
+function spareCertificates({ cluster, deployed }: ContextInput, host: string): ReadonlyMap<string, readonly string[]> {
+  const here = deployed.filter(({ hosts }) => hosts.some(({ name }) => name === host));
+  const wanted = new Set(contributionsOf('certificate', cluster, here).map(({ name }) => name));
+  const spare = new Map<string, readonly string[]>();
+  for (const other of absentFrom(here)) {
+    for (const { name, takenUpBy } of contributionsOf('certificate', cluster, [other])) {
+      // A unit that hastack writes itself, as the log receiver's, is not among those of the packages.
+      const units = other.component.units ?? (takenUpBy === undefined ? [] : [fullUnitName(takenUpBy.unit)]);
+      if (units.length > 0 && !wanted.has(name)) spare.set(name, [...(spare.get(name) ?? []), ...units]);
+    }
+  }
+  return spare;
+}
+
+/** In the step that writes the catalogue, so that one request reads both. */
+function withCatalogue(input: ContextInput, keystone: DesiredComponent): DesiredComponent {
+  const index = keystone.steps.findLastIndex(({ on }) => on === 'one');
+  const steps = keystone.steps.map((step, at) =>
+    step.on === 'one' && at === index ? { ...step, resources: [...step.resources, ...retiredServices(input)] } : step,
+  );
+  return { ...keystone, steps };
+}
+
+function retiredServices(input: ContextInput): readonly Resource[] {
+  const { cluster, deployed } = input;
+  const ctx = clusterContext(input);
+  const offered = new Set(ctx.contributions('endpoint').map(({ serviceType }) => serviceType));
+  const names = cluster.vips.flatMap(({ address, dnsName }) => [address, dnsName ?? []].flat());
+  const endpoints = contributionsOf('endpoint', cluster, absentFrom(deployed));
+  return endpoints.flatMap(({ serviceType, serviceName, name, port, component }) => {
+    const user = COMPONENTS.find(({ id }) => id === component)?.serviceUsers?.[0]?.name;
+    if (serviceType === undefined || user === undefined || offered.has(serviceType)) return [];
+    const place = { user, region: regionOf(ctx), hosts: names, port };
+    return [keystoneRetiredService({ auth: adminAuth(ctx), serviceType, name: serviceName ?? name, ...place })];
+  });
+}
+
+function absentFrom(deployed: readonly Deployed[]): readonly Deployed[] {
+  const ids = new Set(deployed.map(({ component }) => component.id));
+  return COMPONENTS.filter(({ id }) => !ids.has(id)).map((component) => ({ component, hosts: [] }));
+}

@@ -1,0 +1,29 @@
+# Three servers that all do everything and have no BMC. Alerts go to the operator's address in the lab.
+cluster: test-no-bmc
+release: epoxy
+networks:
+  management: { cidr: 10.10.1.0/24, interface: eno1 }
+  external:
+    { cidr: 203.0.113.0/24, zone: edge, interface: eno2, gateway: 203.0.113.1, floating: 203.0.113.100-203.0.113.149 }
+vips:
+  public: { network: management, address: 10.10.1.10 }
+  internal: { network: management, address: 10.10.1.14 }
+hosts:
+  srv1: { roles: [control, network, storage, compute], addresses: { management: 10.10.1.11 } }
+  srv2: { roles: [control, network, storage, compute], addresses: { management: 10.10.1.12 } }
+  srv3: { roles: [control, network, storage, compute], addresses: { management: 10.10.1.13 } }
+services:
+  ceph: { devices: { empty: true } }
+  glance: { store: ceph }
+  etcd: true
+  # Each twin has a kernel of its own, and one processor.
+  horizon: false
+  instance-ha: { fencing: watchdog }
+  monitoring:
+    mail: { to: [ops@example.org], server: '10.10.1.254:2525', tls: false }
+lab:
+  memory: 6G
+  # Fewer health checks and heartbeats: with the defaults, the idle twins use most of two slow cores.
+  config:
+    haproxy.cfg: { defaults: { default-server: inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2 } }
+    etcd.conf: { ETCD_HEARTBEAT_INTERVAL: 500, ETCD_ELECTION_TIMEOUT: 5000 }
