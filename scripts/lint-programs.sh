@@ -15,7 +15,7 @@ status=0
 each '*.py' flake8 --max-line-length 120 || status=1
 each '*.sh' shellcheck || status=1
 # One component at a time: their module names may collide. OpenStack's libraries have no type annotations.
-for component in src/components/*/; do
+for component in src/components/*/ src/lab/; do
   find "$component" -name __golden__ -prune -o -type f -name '*.py' \
     -exec mypy --strict --disable-error-code import --no-error-summary --cache-dir build/mypy {} + || status=1
 done

@@ -50,6 +50,8 @@ keep_services_down() {
 echo 'set-up: packages this machine has not'
 need systemd-container systemd-nspawn 'twin hosts'
 need lxcfs lxcfs 'twins see their own memory limit'
+need python3-seccomp /usr/share/doc/python3-seccomp 'the watchdog of twins'
+need procps pkill 'the watchdog of twins'
 need mmdebstrap mmdebstrap 'the image twins are made of'
 need debian-archive-keyring /usr/share/keyrings/debian-archive-keyring.gpg 'checks what the image is made of'
 need nftables nft 'the networks of the lab'

@@ -23,6 +23,7 @@ const QUICK = [
   'install',
   'lab',
   'lab-uptime',
+  'lab-watchdog',
   'lab-yielding',
   'openssh',
   'way-in',

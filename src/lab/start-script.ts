@@ -79,6 +79,10 @@ else
 fi
 `;
 
+const WATCHDOG = `
+[ -z "$watchdog" ] || set -- /usr/bin/python3 -I "$watchdog" "$@"
+`;
+
 // A time namespace makes the uptime start again at each boot: instance HA reads it to learn that a host has been off.
 // /proc/uptime and the start times of processes both follow CLOCK_BOOTTIME. Manual: time_namespaces(7).
 const OWN_UPTIME = `
@@ -92,12 +96,13 @@ fi
 /**
  * Its root: disk, writable, merged, lower layers. What a twin has written outlives it in this machine's page cache, so its disk
  * need not wait for the machine's: barrier=0 makes an fsync sixteen times as fast, and a schema on three members of Galera has
- * thousands.
+ * thousands. Then the path of watchdog.py, or '' for a twin without a watchdog.
  */
 export const START_CONTAINER = `${BEGIN}
-disk=$1 writable=$2 merged=$3 lower=$4
-shift 4
+disk=$1 writable=$2 merged=$3 lower=$4 watchdog=$5
+shift 5
 ${MEMORY_VIEW}
+${WATCHDOG}
 ${OWN_UPTIME}
 mount -o loop,noatime,barrier=0 "$disk" "$writable"
 rm -rf "$writable/work"

@@ -20,6 +20,7 @@ import type { TwinSettings } from './prepare.ts';
 import { START_CONTAINER, START_KERNEL } from './start-script.ts';
 import type { Nic } from './topology.ts';
 import { waitFor } from './wait.ts';
+import { writeWatchdog } from './watchdog.ts';
 
 const START_SECONDS = 30;
 const STOP_SECONDS = 30;
@@ -44,7 +45,7 @@ export async function startTwin(lab: Lab, twin: Twin, { yielding }: { readonly y
   await rm(twin.paths.console, { force: true });
   const { script, parameters } =
     settings.kernel === undefined
-      ? containerStart(lab, twin, settings)
+      ? await containerStart(lab, twin, settings)
       : await kernelStart(lab, twin, { ...settings, kernel: settings.kernel, memoryMiB });
   const common = [group.launcher, group.container, group.memory ?? '', String(yielding ? YIELD_SECONDS : 0)];
   const isolated = ['unshare', '--mount', '--propagation', 'slave', 'sh', '-eu', '-c', script, 'twin'] as const;
@@ -58,10 +59,11 @@ interface Start {
   readonly parameters: readonly string[];
 }
 
-function containerStart(lab: Lab, twin: Twin, { layers }: TwinSettings): Start {
+async function containerStart(lab: Lab, twin: Twin, { layers }: TwinSettings): Promise<Start> {
   const { disk, merged, writable } = twin.paths;
   const program = ['systemd-nspawn', ...nspawnParameters(lab, twin, nicsOfTwin(lab, twin))];
-  return { script: START_CONTAINER, parameters: [disk, writable, merged, layers.join(':'), ...program] };
+  const watchdog = (await writeWatchdog(lab, twin)) ?? '';
+  return { script: START_CONTAINER, parameters: [disk, writable, merged, layers.join(':'), watchdog, ...program] };
 }
 
 async function kernelStart(
