@@ -1,29 +1,24 @@
 // Three servers with one NIC each and no BMC, from `hastack init` without editing. The tenant's instances are reached
-// at their floating IPs from outside. Each step after `deploy` can run alone:
+// at their floating IPs from outside. Each step can run alone:
+//   HASTACK_DEPLOY=no-bmc npm run real -- test/real/one-nic.test.ts
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/one-nic.test.ts -t 'reboot'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { consoleRun } from '../../src/lab/console.ts';
 import { MINUTES } from './support/lab-tools.ts';
-import { TWINS, hastack } from './support/running-twins.ts';
+import { TWINS } from './support/running-twins.ts';
 import { loadState } from './support/tenant/state.ts';
 import { assertTenantIntact, moveIn } from './support/tenant/tenant.ts';
 import { TestCloud } from './support/test-cloud.ts';
 
-const INIT = 'init --yes --servers 3 --interface eno1 --external-interface eno1 -o -';
 const LINKS = 'ls /sys/class/net/hostbr0/brif; ovs-vsctl list-ports br-ex | grep -v ^patch-';
 
-describe('three servers with one NIC', { timeout: 90 * MINUTES }, () => {
+describe.skipIf(TWINS === undefined)('three servers with one NIC', { timeout: 90 * MINUTES }, () => {
   let cloud: TestCloud;
 
   beforeAll(async () => {
-    cloud = await TestCloud.open(await hastack(...INIT.split(' ')));
-    await cloud.up();
-  }, 45 * MINUTES);
-  afterAll(async () => cloud.close(), 10 * MINUTES);
-
-  it.runIf(TWINS === undefined)('deploy', async () => {
-    await cloud.hastack('apply');
+    cloud = await TestCloud.open('');
   });
+  afterAll(async () => cloud.close());
 
   it('share it between their address and Open vSwitch', async () => {
     const lab = await cloud.lab();

@@ -1,4 +1,4 @@
-// Instance HA without BMCs, on twins of specs/no-bmc.yaml. Each test starts from a healthy cloud and can run alone:
+// Instance HA without BMCs, on a cloud as `hastack init` writes it. Each test starts from a healthy cloud and can run alone:
 //   HASTACK_DEPLOY=no-bmc HASTACK_KEEP_TWINS=1 npm run real -- test/real/self-fencing.test.ts -t armed
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/self-fencing.test.ts -t 'cut off'
 import { rm } from 'node:fs/promises';
@@ -21,7 +21,7 @@ import { soon } from './support/twin-cloud.ts';
 const HOSTS = ['srv1', 'srv2', 'srv3'];
 const GUEST = 'from-image';
 const TARGET_SECONDS = 120;
-/** Twins with their own kernel run three to five times slower, which stretches everything after the fencing. */
+/** Twins share the CPUs and emulate their guests, which stretches everything after the fencing. */
 const LIMIT_SECONDS = 360;
 
 let cloud: TestCloud;

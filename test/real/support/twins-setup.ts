@@ -1,11 +1,17 @@
 // Vitest's global set-up for `npm run test:full`: HASTACK_DEPLOY=NAME deploys those twins of specs/twins.json, names
 // them in HASTACK_TWINS and removes them after the run.
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument, stringify } from 'yaml';
 import { ROOT, TestCloud } from './test-cloud.ts';
 
-interface Twins {
+/** What `hastack init` writes with these flags, unedited. */
+interface Initialised {
+  readonly init: string;
+}
+
+interface Edited {
   readonly spec: string;
   /** Values by their dotted path in the spec. */
   readonly set?: Readonly<Record<string, unknown>>;
@@ -13,10 +19,16 @@ interface Twins {
   readonly firstNetworks?: object;
 }
 
+type Twins = Initialised | Edited;
+
 export function specOfTwins(name: string): string {
   const all = JSON.parse(readFileSync(join(ROOT, 'test/real/specs/twins.json'), 'utf8')) as Record<string, Twins>;
   const twins = all[name];
   if (twins === undefined) throw new Error(`HASTACK_DEPLOY=${name}: expected one of ${Object.keys(all).join(', ')}`);
+  if ('init' in twins)
+    return execFileSync(join(ROOT, 'hastack'), `init --yes ${twins.init} -o -`.split(' '), {
+      stdio: 'pipe',
+    }).toString();
   const document = parseDocument(readFileSync(join(ROOT, twins.spec), 'utf8'));
   for (const [path, value] of Object.entries(twins.set ?? {})) document.setIn(path.split('.'), value);
   const spec = document.toJS() as { readonly networks: object };
