@@ -7,7 +7,9 @@ import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { WATCHDOG_SECONDS, selfFencingHosts, usesSelfFencing } from '../model/self-fencing.ts';
+import { sh } from '../remote/shell.ts';
 import { configFile } from '../resources/config-file.ts';
+import { guard } from '../resources/delegated.ts';
 import { file } from '../resources/file.ts';
 import { runOnce } from '../resources/run.ts';
 import { RESTART_SECONDS, SBD_MEMBER, sbdMember } from './pacemaker/self-fencing.ts';
@@ -44,6 +46,7 @@ function files(ctx: HostContext): readonly Resource[] {
   const check = sbdMember('check-device', name);
   const votes = sbdMember('check-votes', ...selfFencingHosts(ctx.cluster));
   return [
+    addressStays(ctx),
     file({ path: SBD_MEMBER, content: program, mode: '0755' }),
     runOnce({ name: 'watchdog-device', unless: check, script: check }),
     runOnce({ name: 'quorum-stays', unless: votes, script: votes }),
@@ -58,7 +61,26 @@ function files(ctx: HostContext): readonly Resource[] {
       // Its start would time out while Corosync waits after a boot (late-join.ts).
       tree: { Unit: { After: 'corosync.service' } },
     }),
+    configFile(ctx, {
+      path: '/etc/systemd/system/pacemaker.service.d/hastack-sbd.conf',
+      format: 'systemd',
+      // sbd and Corosync are real-time processes. Pacemaker is not, and a host resets when it stalls. Its agents run at nice 0.
+      tree: { Service: { Nice: '-15' } },
+    }),
   ];
+}
+
+/** A running Corosync keeps its addresses. Members would move one by one as they reboot, and the rest would lose quorum. */
+function addressStays(ctx: HostContext): Resource {
+  const address = ctx.address('internal');
+  const reason = `Corosync on ${ctx.host.name} would move to ${address}, and controllers that lose each other reset`;
+  return guard('sbd:corosync-address', {
+    reason: `systemctl --quiet is-active sbd && systemctl --quiet is-active pacemaker || exit 0
+used=$(timeout 20 corosync-cmapctl nodelist.node. | sed -n 's/.*ring0_addr (str) = //p')
+${sh`[ -z "$used" ] || echo "$used" | grep -qxF ${address} || echo ${reason}`}`,
+    hint: 'Run `systemctl stop pacemaker` on every controller, then `systemctl stop corosync` on each, then apply again.',
+    checks: 'checks that Corosync keeps its address',
+  });
 }
 
 function enabled({ host: { name } }: HostContext): readonly Resource[] {

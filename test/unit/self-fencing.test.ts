@@ -1,4 +1,5 @@
 // Instance HA without BMCs, from the spec to what is deployed and predicted.
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { pacemakerText } from '../../src/cli/pacemaker-text.ts';
@@ -11,6 +12,7 @@ import { writeXml } from '../../src/formats/xml-write.ts';
 import type { Cluster } from '../../src/model/cluster.ts';
 import { clusterContext } from '../../src/phases/context.ts';
 import { clusterComponents, desiredState, ownKernelHosts } from '../../src/phases/desired.ts';
+import type { DelegatedDesired } from '../../src/resources/delegated.ts';
 import type { FileDesired } from '../../src/resources/file.ts';
 import type { PacemakerDesired } from '../../src/resources/pacemaker.ts';
 import { checkSpec, requireCluster } from '../../src/spec/check.ts';
@@ -85,7 +87,7 @@ describe('check', () => {
 });
 
 describe('apply', () => {
-  const { components, told, last, text, ctx } = deployment(clusterOf(SPEC));
+  const { components, told, last, text, ctx, onSrv1 } = deployment(clusterOf(SPEC));
   const after = (id: string): readonly string[] => components.find((each) => each.id === id)?.after ?? [];
 
   it('checks every device, then enables sbd on one member at a time, before Pacemaker starts', () => {
@@ -121,6 +123,35 @@ describe('apply', () => {
     expect(Number.parseInt(told.properties['stonith-timeout'] ?? '', 10)).toBeGreaterThan(waits);
     expect(Number(/wait-after-boot (\d+)/.exec(text('hastack-late-join.conf'))?.[1])).toBeGreaterThan(waits + 20);
     expect(JSON.parse(text('instance-ha-agent.json'))).toMatchObject({ hosts: { srv3: { resets_within: waits } } });
+  });
+
+  it('gives Pacemaker the CPU before other services', () => {
+    expect(text('pacemaker.service.d/hastack-sbd.conf')).toContain('Nice=-15');
+  });
+
+  it.each([
+    ['10.10.1.11', 'nothing', /^$/],
+    ['10.10.1.111', 'nothing', /^refuse Corosync on srv1 would move to 10.10.1.11,/],
+    ['10.10.2.11', 'pacemaker', /^$/],
+    ['10.10.2.11', 'sbd', /^$/],
+  ])('judges a Corosync that runs on %s, with %s stopped', (address, stopped, says) => {
+    const guard = onSrv1.find(({ id }) => id === 'sbd:corosync-address')?.desired as DelegatedDesired;
+    const host = `systemctl() { [ "$3" != ${stopped} ]; }
+timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ring1 10.10.1.11 1.ring0 10.10.1.12; }`;
+    expect(execFileSync('/bin/sh', ['-c', `${host}\n${guard.plan}`], { encoding: 'utf8' })).toMatch(says);
+  });
+
+  it('relaxes timers on twins with their own kernel only', () => {
+    const timers = (spec: string): string =>
+      ['haproxy.cfg', 'etcd', 'ceph.conf', 'keepalived.conf']
+        .map(deployment(layTwinProfile(clusterOf(spec), {}).cluster).text)
+        .join('');
+    const plain = SPEC.replace(/^lab:[^]*/m, '');
+    const off = plain.replace('instance-ha: { fencing: watchdog }', 'pacemaker: true');
+    expect(timers(plain)).toMatch(/inter 8s[^]*ETCD_ELECTION_TIMEOUT="?5000[^]*osd_heartbeat_grace = 20/);
+    expect(timers(plain)).toMatch(/vrrp_script haproxy {[^}]*interval 2\s+timeout 8\s+fall 5/);
+    expect(timers(off)).toMatch(/inter 2500ms[^]*osd_heartbeat_grace = 4/);
+    expect(timers(`${off}lab: { ownKernel: [srv1, srv2, srv3] }`)).toBe(timers(plain));
   });
 
   it('holds nova-compute until the host has quorum', () => {
