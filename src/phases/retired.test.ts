@@ -237,7 +237,7 @@ describe.skipIf(!existsSync('/usr/bin/python3'))('in the catalogue', () => {
   const ours = [endpoint('1', 'https://cloud.example.org:8004/v1'), endpoint('2', 'https://10.10.10.10:8004/v1')];
 
   /** What the plan says, and what an apply deletes. */
-  async function retire(endpoints: readonly object[], user: object = { options }) {
+  async function retire(endpoints: readonly object[], user: object = { options }, more: object = {}) {
     const deleted: string[] = [];
     const services = [{ id: 'h', type: 'orchestration', name: 'heat' }];
     const catalogue = {
@@ -245,6 +245,8 @@ describe.skipIf(!existsSync('/usr/bin/python3'))('in the catalogue', () => {
       services,
       domains: [{ id: 'd', name: 'Default' }],
       users: [{ name: 'heat', ...user }],
+      registered_limits: [],
+      ...more,
     };
     const server = createServer((request, response) => {
       if (request.method === 'DELETE') deleted.push(request.url ?? '');
@@ -284,6 +286,13 @@ describe.skipIf(!existsSync('/usr/bin/python3'))('in the catalogue', () => {
       endpoint('4', 'https://heat.example.org:8004/v1'),
     ];
     expect(await retire([...ours, ...others])).toEqual(['delete', ['/endpoints/1', '/endpoints/2']]);
+  });
+
+  it.each([
+    ['list_limit may hide other endpoints', { truncated: true }],
+    ['it has unified limits', { registered_limits: [{ service_id: 'h' }] }],
+  ])('the service stays if %s', async (_why, more) => {
+    expect(await retire(ours, { options }, more)).toEqual(['delete', ['/endpoints/1', '/endpoints/2']]);
   });
 
   it('a service that the operator runs at the VIP stays', async () => {

@@ -139,17 +139,23 @@ def retired(api, item):
     if not user or not exempt(user):
         return []
     places = ["%s:%d" % ("[%s]" % host if ":" in host else host, item["port"]) for host in item["hosts"]]
-    return [each for each in api.find("endpoints") if each["service_id"] in owners
-            and each["region_id"] == item["region"] and urllib.parse.urlsplit(each["url"]).netloc in places]
+    return [each for owner in owners for each in api.find("endpoints", service_id=owner)
+            if each["region_id"] == item["region"] and urllib.parse.urlsplit(each["url"]).netloc in places]
 
 
 def retire(api, item):
     ours = retired(api, item)
-    shared = {each["service_id"] for each in api.find("endpoints") if each not in ours}
-    # Keystone deletes a service's endpoints with it.
+    shared = {each["service_id"] for each in ours if in_use(api, each["service_id"], ours)}
     paths = {"/endpoints/" + each["id"] if each["service_id"] in shared else "/services/" + each["service_id"] for each in ours}
     for path in sorted(paths):
         api.change("DELETE", path)
+
+
+def in_use(api, service_id, ours):
+    """Keystone deletes a service's endpoints with it, also those that list_limit hides. Unified limits refer to its id."""
+    listed = api.get("/endpoints?service_id=" + service_id)
+    return (listed.get("truncated") or any(each not in ours for each in listed["endpoints"])
+            or api.find("registered_limits", service_id=service_id))
 
 
 def scope(api, item):

@@ -27,7 +27,7 @@ export interface KeystoneServiceDesired extends Common {
   readonly description?: string;
 }
 
-/** Of a service that has left the spec: no endpoint at these hosts and this port. The entry goes with its last endpoint. */
+/** Of a service that has left the spec: no endpoint at these hosts and this port. The entry goes too if nothing else uses it. */
 export interface KeystoneRetiredServiceDesired extends Common {
   readonly type: 'retired-service';
   readonly serviceType: string;
