@@ -184,7 +184,7 @@ function noColon({ text, start, error }: Place): Mistake | undefined {
 export function missingColon(key: string, value: string): Pick<Mistake, 'message' | 'remediation'> {
   return {
     message: `There is no colon after ${key}.`,
-    remediation: `Write "${value.trim() === '' ? `${key}:` : `${key}: ${value.trim()}`}".`,
+    remediation: `Write "${value.trim() === '' ? `${key}:` : `${key}: ${withoutLogin(value.trim())}`}".`,
   };
 }
 
@@ -222,4 +222,9 @@ function keyInValue({ start, error }: Place): Mistake | undefined {
     message: 'Another key follows within this value.',
     remediation: 'Write a comma between two entries, and { } around the keys that belong to another.',
   };
+}
+
+/** For quoting: a mistyped address may hold a password, even one with a slash or an @. */
+export function withoutLogin(text: string): string {
+  return text.replaceAll(/:\S*/g, (rest) => rest.replace(/^:.*@/, ':***@'));
 }

@@ -24,7 +24,9 @@ export const repository = z
   });
 
 export function holdsLogin(address: string): boolean {
-  return /^(?:rest|s3):(?:https?:\/\/)?[^/]*@/.test(address);
+  const [, server = ''] = /^(?:rest|s3):(?:\w*:\/+|\w*\/\/)?(.*)/.exec(address) ?? [];
+  // A password may hold a slash. After HOST:PORT/, an @ belongs to the path.
+  return /^(?:[^/]*|[^/:[]*:(?!\d+\/).*)@/.test(server);
 }
 
 export const backups = z

@@ -7,7 +7,7 @@ import { pathText } from '../positions.ts';
 import type { Locator, SpecPath } from '../positions.ts';
 import { describePath } from './walk.ts';
 import type { SchemaNote } from './walk.ts';
-import { missingColon, missingSpace } from '../yaml-mistakes.ts';
+import { missingColon, missingSpace, withoutLogin } from '../yaml-mistakes.ts';
 import { insteadOf, sectionsBelow, wronglyIndented } from './misplaced.ts';
 import type { Misplaced } from './misplaced.ts';
 
@@ -271,7 +271,8 @@ function describe(input: unknown): string {
 
 const SHOWN = 60;
 
-function show(text: string): string {
+function show(written: string): string {
+  const text = withoutLogin(written);
   return JSON.stringify(text.length > SHOWN ? `${text.slice(0, SHOWN)}...` : text);
 }
 

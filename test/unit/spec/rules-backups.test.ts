@@ -36,6 +36,29 @@ it.each([
   expect(findings.map(({ message, remediation }) => message + remediation).join()).toMatch(says);
 });
 
+it.each([
+  backups('https://u:hunter2@vault/a'),
+  backups(`rst:https://u:hunter2${'x'.repeat(60)}@vault/a`),
+  backups('rest:https://u:a/hunter2@vault/a'),
+  backups('s3:htps://u:hunter2@vault/a', '  credentials: c\n'),
+  backups('rest: https://u:hunter2@vault/a'),
+  backups('"rest:https://u:hunter2@vault/a'),
+  'backups: rest:https://u:hunter2@vault/a\n',
+  'backups: { key: k, repository rest:https://u:hunter2@vault/a }\n',
+  'backups:\n  key: k\n  repository rest:https://u:hunter2@vault/a\n',
+  'backups:\n  key: k\n  repository:rest:https://u:hunter2@vault/a\n',
+  'backups:\n  key: k\n  repository=rest:https://u:hunter2@vault/a\n',
+])('refuses %j without quoting the password', (text) => {
+  const { findings } = checkSpec(GOOD + text, 'a.yaml');
+  expect(findings.map(({ severity }) => severity)).toContain('critical');
+  expect(JSON.stringify(findings)).not.toContain('hunter2');
+});
+
+it.each(['vault', 'vault:8000', '[2001:db8::1]:8000'])('accepts an @ in a path on %s', (server) => {
+  const address = `rest:https://${server}/ops@example.org`;
+  expect(requireCluster(checkSpec(GOOD + backups(address), 'a.yaml')).backups?.repository).toBe(address);
+});
+
 it('always keeps one backup', () => {
   const { backups: read } = requireCluster(checkSpec(GOOD + backups(REST, '  keep: { last: 0 }\n'), 'a.yaml'));
   expect(read?.keep).toEqual({ last: 1, daily: 0, weekly: 0, monthly: 0 });
