@@ -5,6 +5,7 @@ import math
 
 from cloud import Cloud, Refused
 from disks import GIB
+from inventory import describe_group
 from settings import Failure, Json, log, until
 
 SHAPE = ("vcpus", "ram", "disk", "ephemeral", "swap")
@@ -72,7 +73,7 @@ def blank_image(admin: Cloud, properties: Json) -> str:
 def groups_for(tenant: Cloud, groups: list[Json]) -> dict[str, str]:
     """New ids by old ones. A group of the same name is used as it is."""
     existing = tenant.all("network", "/security-groups", project_id=tenant.me()[1])
-    ids, made = {}, []
+    ids, made, reused = {}, [], []
     for group in groups:
         same = [each for each in existing if each["id"] == group["id"]] or [
             each for each in existing if each["name"] == group["name"]]
@@ -80,8 +81,11 @@ def groups_for(tenant: Cloud, groups: list[Json]) -> dict[str, str]:
             same = [tenant.create("network", "/security-groups", {"name": group["name"]})]
             made.append((group, same[0]))
         elif same[0]["id"] != group["id"]:
-            log(f"uses the existing security group {group['name']}; its rules may differ")
+            reused.append((group, same[0]))
         ids[group["id"]] = same[0]["id"]
+    for group, found in reused:
+        if rules_of(group, ids) != rules_of(describe_group(found), {}):
+            log(f"the rules of the security group {group['name']} differ from the backup, and stay as they are")
     for group, new in made:
         for rule in new["security_group_rules"]:
             tenant.delete("network", f"/security-group-rules/{rule['id']}")
@@ -94,6 +98,11 @@ def groups_for(tenant: Cloud, groups: list[Json]) -> dict[str, str]:
                                                                "remote_group_id": ids.get(remote)})
         log(f"created the security group {group['name']}")
     return ids
+
+
+def rules_of(group: Json, ids: dict[str, str]) -> set[str]:
+    """In a form that can be compared, with the groups that they refer to under their new ids."""
+    return {digest({name: ids.get(value, value) for name, value in rule.items()}) for rule in group["rules"]}
 
 
 def port_for(tenant: Cloud, port: Json, groups: dict[str, str], mark: str) -> str:

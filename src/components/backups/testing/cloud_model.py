@@ -79,6 +79,8 @@ class CloudModel:
         if boot and boot.count(0) != 1:
             raise Refused("the boot sequence is not valid", 400)
         made = self.add(kind, {**fields, "project_id": project, "user_id": ME})
+        if kind == "security-group-rules":
+            self.of("security-groups")[made["security_group_id"]]["security_group_rules"].append(made)
         if kind == "subnets":
             self.of("networks")[made["network_id"]]["subnets"].append(made["id"])
         return copy.deepcopy({key: made} if key else made)

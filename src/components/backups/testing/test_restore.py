@@ -13,6 +13,7 @@ from cloud_model import ME, CloudModel, Killed
 from inventory import UNFINISHED
 from proof import prove
 from settings import Failure, Json
+from surroundings import groups_for
 
 SUBNET = {"name": "", "cidr": "192.168.1.0/24", "ip_version": 4, "gateway_ip": "192.168.1.1", "enable_dhcp": True,
           "dns_nameservers": [], "host_routes": [], "ipv6_ra_mode": None, "ipv6_address_mode": None}
@@ -116,6 +117,20 @@ class RestoreTest(unittest.TestCase):
             world.model.dies_at = float("inf")
             work(world)
         return [whole, *worlds]
+
+    def test_a_reused_security_group_is_reported_only_if_its_rules_differ(self) -> None:
+        world = World()
+        world.model.members.add("p1")
+
+        def said() -> str:
+            with patch("surroundings.log") as log:
+                world.run(lambda: groups_for(Cloud(world.settings, "p1"), MANIFEST["server"]["groups"]))
+            return "".join(each.args[0] for each in log.call_args_list)
+
+        self.assertEqual([said(), said()], ["created the security group ssh", ""])
+        [group] = world.model.of("security-groups").values()
+        group["security_group_rules"][0]["remote_group_id"] = None
+        self.assertIn("ssh differ from the backup", said())
 
     def test_an_instance_is_there_once_and_whole(self) -> None:
         for world in self.killed_everywhere(lambda each: each.restore("instance", "web")):
