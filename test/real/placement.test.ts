@@ -97,7 +97,8 @@ describe.skipIf(TWINS === undefined)('placement', { timeout: 20 * MINUTES }, () 
   it('Keystone active/standby: one host serves, the other takes over and keeps serving', async () => {
     const first = await servingKeystone();
     onTestFinished(async () => void (await on(first, 'systemctl start keystone')));
-    await on(first, 'systemctl stop keystone');
+    // HAProxy moves to the standby only with a request, which must come before Pacemaker restarts the unit.
+    await on(first, `systemctl stop keystone; ${askKeystone()} --retry 5`);
     await soon('the standby serves', async () => expect(await servingKeystone()).not.toBe(first));
     expect(await admin.json('user show admin')).toMatchObject({ name: 'admin' });
     // Pacemaker starts it again.
@@ -157,13 +158,17 @@ async function holderOf(vip: string): Promise<string> {
   return holders[0] ?? '';
 }
 
+function askKeystone(): string {
+  return `curl -sSf -m 10 -o /dev/null --cacert /etc/hastack/tls/ca.crt https://${addressOf('identity')}:5000/v3`;
+}
+
 /** The one server whose count of sessions in HAProxy grows with six requests. */
 async function servingKeystone(): Promise<string> {
   const said = await on(
     await holderOf('identity'),
     `count() { echo 'show stat' | socat - UNIX-CONNECT:/run/haproxy/admin.sock | awk -F, '$1 == "keystone" && $2 ~ /^ctl/ { print $2, $8 }'; }
 before=$(count)
-for _ in 1 2 3 4 5 6; do curl -sSf -m 10 -o /dev/null --cacert /etc/hastack/tls/ca.crt https://${addressOf('identity')}:5000/v3; done
+for _ in 1 2 3 4 5 6; do ${askKeystone()}; done
 count | grep -vxF "$before" | cut -d ' ' -f 1`,
   );
   expect(KEYSTONES).toContain(said.trim());
