@@ -24,7 +24,6 @@ export default component({
   after: ['firewall'],
   when: usesSelfFencing,
   startedBy: 'host',
-  ownKernel: true,
   packages: ['sbd'],
   // Debian enables it with a timeout of 5 s.
   units: ['sbd.service'],

@@ -5,7 +5,6 @@ import { BMC_PORTS, hostsWithRole } from '../model/cluster.ts';
 import type { Bmc, Cluster, FileOverrides, Host, OptionValue, TwinDifference } from '../model/cluster.ts';
 import { nfsExport } from '../model/mirror-share.ts';
 import { foreignNfsUsers } from '../model/nfs.ts';
-import { selfFencingHosts } from '../model/self-fencing.ts';
 import { diskName, isBlockDevice, swiftOptions, withPaths } from '../model/swift.ts';
 import { contains, nthAddress, overlaps } from './addresses.ts';
 import { own } from './lookup.ts';
@@ -136,36 +135,7 @@ function layConfig(cluster: Cluster): TwinnedCluster {
         : setOption(current, { ...change, file, reason: why }),
     { cluster, differences: [] },
   );
-  return layLabConfig(laySlowTimers(laid));
-}
-
-/** HAProxy's and etcd's as in test/real/specs/three-servers.yaml; Ceph's are its upstream defaults. */
-const SLOW_TIMERS = [
-  [
-    'haproxy',
-    'haproxy.cfg',
-    'defaults',
-    { 'default-server': 'inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2' },
-  ],
-  // On a busy twin the check is late, and the VIPs leave it (beforeOtherWork in components/shared/mirror.ts).
-  ['keepalived', 'keepalived.conf', 'vrrp_script haproxy', { interval: 2, timeout: 8, fall: 5 }],
-  ['etcd', 'etcd.conf', '', { ETCD_HEARTBEAT_INTERVAL: 500, ETCD_ELECTION_TIMEOUT: 5000 }],
-  ['ceph', 'ceph.conf', 'global', { osd_heartbeat_grace: 20, mon_lease: 5, mon_election_timeout: 5 }],
-  ['ceph', 'ceph.conf', 'global', { mon_client_ping_timeout: 30 }],
-] as const;
-
-/** For a whole cloud with three or more controllers under User-Mode Linux. */
-function laySlowTimers(laid: TwinnedCluster): TwinnedCluster {
-  const { cluster } = laid;
-  const slow = new Set([...selfFencingHosts(cluster), ...(cluster.lab?.ownKernel ?? [])]);
-  const controllers = hostsWithRole(cluster, 'control').filter(({ name }) => slow.has(name));
-  if (controllers.length < 3 || !('nova' in cluster.services)) return laid;
-  const reason = 'twins with their own kernel have one CPU and run three to five times slower';
-  return SLOW_TIMERS.filter(([service]) => service in cluster.services)
-    .flatMap(([, file, section, options]) =>
-      Object.entries<OptionValue>(options).map(([option, value]) => ({ file, section, option, value, reason })),
-    )
-    .reduce<TwinnedCluster>(setOption, laid);
+  return layLabConfig(laid);
 }
 
 /** `lab.config` of the spec: after the profile, so that the user can take a part of it back. */

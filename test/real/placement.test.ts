@@ -82,11 +82,13 @@ describe.skipIf(TWINS === undefined)('placement', { timeout: 20 * MINUTES }, () 
     const others = CONTROLLERS.filter((host) => host !== victim);
     const keepalived = async (verb: string) =>
       Promise.all(others.map(async (host) => on(host, `systemctl ${verb} keepalived`)));
+    onTestFinished(async () => void (await keepalived('start')));
     await soon(`${victim} holds every VIP`, async () => {
       await keepalived('stop');
       const held = await on(victim, 'ip -o addr');
       for (const { address } of lab.cluster.vips) expect(held).toContain(` ${address}/`);
-    }).finally(async () => keepalived('start'));
+    });
+    await keepalived('start');
     await healthy();
     await passes('vip-holder-off');
     for (const { name } of lab.cluster.vips) await holderOf(name);

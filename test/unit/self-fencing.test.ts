@@ -141,19 +141,6 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     expect(execFileSync('/bin/sh', ['-c', `${host}\n${guard.plan}`], { encoding: 'utf8' })).toMatch(says);
   });
 
-  it('relaxes timers on twins with their own kernel only', () => {
-    const timers = (spec: string): string =>
-      ['haproxy.cfg', 'etcd', 'ceph.conf', 'keepalived.conf']
-        .map(deployment(layTwinProfile(clusterOf(spec), {}).cluster).text)
-        .join('');
-    const plain = SPEC.replace(/^lab:[^]*/m, '');
-    const off = plain.replace('instance-ha: { fencing: watchdog }', 'pacemaker: true');
-    expect(timers(plain)).toMatch(/inter 8s[^]*ETCD_ELECTION_TIMEOUT="?5000[^]*osd_heartbeat_grace = 20/);
-    expect(timers(plain)).toMatch(/vrrp_script haproxy {[^}]*interval 2\s+timeout 8\s+fall 5/);
-    expect(timers(off)).toMatch(/inter 2500ms[^]*osd_heartbeat_grace = 4/);
-    expect(timers(`${off}lab: { ownKernel: [srv1, srv2, srv3] }`)).toBe(timers(plain));
-  });
-
   it('holds nova-compute until the host has quorum', () => {
     expect(JSON.parse(text('instance-ha-gate.json'))).toMatchObject({ fences_itself: true });
     expect(text('hastack-instance-ha.conf')).toContain('ExecStartPre=+');
@@ -173,7 +160,7 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     const { cluster } = layTwinProfile(clusterOf(SPEC), {});
     const twins = deployment(cluster);
     expect(twins.told).toEqual(told);
-    expect(ownKernelHosts(cluster, twins.deployed)).toEqual(MEMBERS);
+    expect(ownKernelHosts(cluster, twins.deployed)).toEqual([]);
     expect(withFencing(clusterSplit, cluster).holdSeconds).toBeGreaterThan(70);
   });
 

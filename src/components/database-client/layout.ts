@@ -7,7 +7,7 @@ import { databaseUser } from '../../resources/mariadb.ts';
 import { OPENSTACK_SERVICES } from '../../spec/services.ts';
 import { hasMirror } from '../shared/mirror.ts';
 
-export const DATABASE_CLIENT_ID = 'database-client';
+const DATABASE_CLIENT_ID = 'database-client';
 
 /** Of members and of clients: a client that becomes a member must stop asking the VIP about itself. */
 export const OPTION_FILE = '/etc/mysql/mariadb.conf.d/99-hastack.cnf';

@@ -16,14 +16,7 @@ services:
   ceph: { devices: { empty: true } }
   glance: { store: ceph }
   etcd: true
-  # Each twin has a kernel of its own, and one processor.
   horizon: false
   instance-ha: { fencing: watchdog }
   monitoring:
     mail: { to: [ops@example.org], server: '10.10.1.254:2525', tls: false }
-lab:
-  memory: 6G
-  # Fewer health checks and heartbeats: with the defaults, the idle twins use most of two slow cores.
-  config:
-    haproxy.cfg: { defaults: { default-server: inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2 } }
-    etcd.conf: { ETCD_HEARTBEAT_INTERVAL: 500, ETCD_ELECTION_TIMEOUT: 5000 }
