@@ -73,6 +73,8 @@ function formation(nodes: readonly string[]): OptionTable {
   };
 }
 
+const NO_BUSY_WAITING = '+sbwt none +sbwtdcpu none +sbwtdio none';
+
 export function rabbitmqEnv(ctx: HostContext): ConfigTree {
   const interfaceTuple = `{${ctx.address('internal').replaceAll('.', ',')}}`;
   const tls = `-proto_dist inet_tls -ssl_dist_optfile ${INTER_NODE_TLS_PATH}`;
@@ -81,7 +83,8 @@ export function rabbitmqEnv(ctx: HostContext): ConfigTree {
     '': {
       NODENAME: nodeName(ctx.host.name),
       SERVER_ADDITIONAL_ERL_ARGS: `${runtimeArguments(ctx)} ${distribution} ${tls}`,
-      CTL_ERL_ARGS: tls,
+      // On a saturated host, rabbitmqctl otherwise takes 87 s instead of 8, or its handshake times out.
+      CTL_ERL_ARGS: `+S 1:1 ${NO_BUSY_WAITING} ${tls}`,
     },
   };
 }
@@ -89,7 +92,7 @@ export function rabbitmqEnv(ctx: HostContext): ConfigTree {
 /** No busy waiting: on a host that also runs a database, spinning schedulers take its CPU for nothing. */
 export function runtimeArguments(ctx: HostContext): string {
   const schedulers = Number(ctx.options('rabbitmq')['schedulers'] ?? 0);
-  return `${schedulers > 0 ? `+S ${schedulers}:${schedulers} ` : ''}+sbwt none +sbwtdcpu none +sbwtdio none`;
+  return `${schedulers > 0 ? `+S ${schedulers}:${schedulers} ` : ''}${NO_BUSY_WAITING}`;
 }
 
 /** Members and command-line tools speak TLS with each other, and each must show a certificate of our CA. */
