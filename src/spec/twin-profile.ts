@@ -10,7 +10,7 @@ import { contains, nthAddress, overlaps } from './addresses.ts';
 import { own } from './lookup.ts';
 import { pathText } from './positions.ts';
 import { optionsFor } from './services.ts';
-import { NO_DISKS } from './services/shared.ts';
+import { FEW_PROCESSORS, NO_DISKS } from './services/shared.ts';
 import { layLinks, layTuned } from './twin-links.ts';
 import { layTunnels } from './twin-tunnels.ts';
 
@@ -135,7 +135,23 @@ function layConfig(cluster: Cluster): TwinnedCluster {
         : setOption(current, { ...change, file, reason: why }),
     { cluster, differences: [] },
   );
-  return layLabConfig(laid);
+  return layLabConfig(laySlowTimers(laid));
+}
+
+const SLOW_TIMERS = [
+  ['haproxy', 'haproxy.cfg', 'defaults', 'default-server', 'inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2'],
+  ['etcd', 'etcd.conf', '', 'ETCD_HEARTBEAT_INTERVAL', 500],
+  ['etcd', 'etcd.conf', '', 'ETCD_ELECTION_TIMEOUT', 5000],
+] as const;
+
+/** Three hyperconverged twins with Pacemaker use most of two slow cores when idle, and a twin that stalls is fenced. */
+function laySlowTimers(laid: TwinnedCluster): TwinnedCluster {
+  const { services } = laid.cluster;
+  const hyperconverged = hostsWithRole(laid.cluster, 'control').filter(({ roles }) => roles.includes('compute'));
+  if (hyperconverged.length < 3 || !('pacemaker' in services)) return laid;
+  return SLOW_TIMERS.filter(([service]) => service in services)
+    .map(([, file, section, option, value]) => ({ file, section, option, value, reason: FEW_PROCESSORS }))
+    .reduce<TwinnedCluster>(setOption, laid);
 }
 
 /** `lab.config` of the spec: after the profile, so that the user can take a part of it back. */
