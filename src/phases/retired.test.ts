@@ -171,6 +171,12 @@ describe('on a host', () => {
     expect([host.apply(), host.log()]).toEqual([0, []]);
   });
 
+  it('the daemon that powers fenced hosts on is stopped once no BMC fences', () => {
+    const host = deployedHost('ctl1', whole);
+    host.run(`touch /var/lib/hastack/stamps/hastack-finish-reboot ${host.root}/active/hastack-finish-reboot`);
+    expect([host.apply(), host.log()]).toEqual([0, ['hastack-finish-reboot.service']]);
+  });
+
   it('nothing is stopped under --limit', () => {
     const host = deployedHost('ctl1', noHeat, ['ctl1']);
     expect(host.plan()).toMatchObject({ change: undefined, pending: expect.stringMatching(/--limit.*heat-api/) });

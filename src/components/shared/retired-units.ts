@@ -42,7 +42,6 @@ const DATA_UNITS: readonly string[] = [
   'pacemaker*',
   'sbd*',
   'hastack-fence-monitor',
-  'hastack-finish-reboot',
   'hastack-cluster-watch',
 ];
 
