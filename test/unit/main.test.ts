@@ -132,7 +132,6 @@ describe('the program', () => {
       ['name in your DNS', 'cloud.example.org'],
       ['reach the instances', ''],
       ['network card of one, two and three', 'eno1'],
-      ['has the addresses of the servers: write another card, or none', '\u0015eno4'],
       ["router's address", ''],
       ['Free addresses there', ''],
       ['mail address for alerts', 'ops@example.org'],
@@ -148,6 +147,7 @@ describe('the program', () => {
     expect(readFileSync(join(root, 'asked.yaml'), 'utf8')).toMatch(
       /^cluster: attic$[^]*public: .*192\.168\.7\.9, name: cloud\.example\.org[^]* two: +\{.*192\.168\.7\.22 /m,
     );
+    expect(said).toContain('from eno1 to a bridge on it');
     expect(said).toContain('create backups.key');
     writeFileSync(join(root, 'backups.key'), 'sesame\n', { mode: 0o600 });
     expect(await foundIn('asked.yaml')).toEqual(['spec.no-recipients', 'spec.alerts-unheard']);

@@ -50,7 +50,7 @@ function member(files: Readonly<Record<string, string>>, device = '/dev/null') {
     .replace('device=/dev/watchdog', `device=${device}`)
     .replace(/^driver=.*/m, 'driver=driver')
     .replace('corosync-cmapctl nodelist.node.', 'cat nodelist')
-    .replace('corosync-quorumtool -s', 'cat quorum')
+    .replaceAll('corosync-quorumtool -s', 'cat quorum')
     .replace('processes=/proc', 'processes=proc')
     .replace(`held=${HELD_DIRECTORY}`, 'held=held');
   const write = (path: string, content = ''): void => {
