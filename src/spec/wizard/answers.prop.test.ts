@@ -80,9 +80,13 @@ it('makes a sound spec of whatever was taken', () => {
         given = { ...given, [key]: taken.value };
       }
       const { findings, cluster } = checkSpec(cloudText(given), 'cluster.yaml');
+      const watched = given.watchdog === 'yes';
+      const fenced = watched || given.bmcKind !== '';
       const expected = [
         ...(given.external === 'none' ? ['There is no external network.'] : []),
-        ...(given.disks === 'nfs' && given.bmcKind !== '' ? [expect.stringContaining('boot from a volume')] : []),
+        // Only the three controllers can fence themselves.
+        ...(watched && Number(given.servers) > 3 ? [expect.stringContaining('do not run elsewhere')] : []),
+        ...(given.disks === 'nfs' && fenced ? [expect.stringContaining('boot from a volume')] : []),
       ];
       expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual(expected);
       expect(cluster?.hosts[0]?.bmc?.user ?? '').toBe(given.bmcUser);
