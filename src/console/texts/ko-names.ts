@@ -3,6 +3,7 @@
 
 export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   galera: 'MariaDB Galera',
+  'database-client': '데이터베이스 클라이언트',
   rabbitmq: 'RabbitMQ',
   memcached: 'memcached',
   haproxy: 'HAProxy',
