@@ -20,7 +20,6 @@ import { layTwinProfile } from '../../src/spec/twin-profile.ts';
 import { fakeIdentity } from '../support/fake-identity.ts';
 
 const SPEC = readFileSync('test/real/specs/no-bmc.yaml', 'utf8');
-const MEMBERS = ['srv1', 'srv2', 'srv3'];
 const clusterOf = (text: string): Cluster => requireCluster(checkSpec(text, 'cluster.yaml'));
 const withHost = (line: string): string => SPEC.replace('services:', `  ${line}\nservices:`);
 const CMP1 = 'cmp1: { roles: [compute], addresses: { management: 10.10.1.21 }';
