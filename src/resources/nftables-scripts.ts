@@ -16,6 +16,10 @@ function recordedPath(desired: NftTableDesired): string {
   return `${DIRECTORY}/${desired.family}-${desired.name}.recorded`;
 }
 
+function draftPath(desired: NftTableDesired): string {
+  return `${desired.path}.hastack-new`;
+}
+
 /** Records: `<i> absent`, `<i> unusable <why>`, `<i> file <sha256>`, `<i> listing <sha256>`, `<i> recorded <sha256>`. */
 export function readNftScript(items: readonly NftTableDesired[]): string {
   return `${LISTING}
@@ -33,7 +37,7 @@ echo ${END_MARK}
 
 export function applyNftScript(desired: NftTableDesired): string {
   const { family, name, path } = desired;
-  const draft = `${path}.hastack-new`;
+  const draft = draftPath(desired);
   const recorded = recordedPath(desired);
   return `${LISTING}
 (umask 077; mkdir -p ${DIRECTORY})
@@ -52,7 +56,7 @@ export function undoNftScript(desired: NftTableDesired): string {
   return `${sh`{ printf 'table %s %s {}\\ndelete table %s %s\\n' ${family} ${name} ${family} ${name}; nft list table ${family} ${name} 2>/dev/null || :; } >table`}
 echo 'nft --file table'
 ${undoFileScript(path)}
-${sh`echo ${sh`rm -f ${recordedPath(desired)}`}`}`;
+${sh`echo ${sh`rm -f ${recordedPath(desired)} ${draftPath(desired)}`}`}`;
 }
 
 /** Counters are left out of the listing: they change by themselves. */

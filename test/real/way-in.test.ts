@@ -92,7 +92,8 @@ systemctl enable ssh; systemctl restart ssh`);
   async function cutOff() {
     const stop = new AbortController();
     const ended = apply('drop', stop.signal);
-    const loaded = until('the rules are loaded', 300, async () => rules().includes('inet hastack'));
+    // The rule, not the table: the kernel lists the empty table for a moment during `nft --check`.
+    const loaded = until('the rules are loaded', 300, async () => on('nft list ruleset').includes('dport 22 drop'));
     // A run that ends before has failed, and says why.
     await Promise.race([loaded, ended]);
     return { ended, stop, since: performance.now() };
@@ -119,6 +120,8 @@ systemctl enable ssh; systemctl restart ssh`);
     const { ended, stop, since } = await cutOff();
     stop.abort();
     await ended.catch(() => undefined);
+    // What a kill during `nft --check` leaves.
+    on('touch /etc/hastack/nftables/inet-hastack.nft.hastack-new');
     await backWithin60(since);
   });
 
