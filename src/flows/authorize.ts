@@ -18,7 +18,7 @@ export type Authorized =
   | { readonly host: string; readonly outcome: 'accepted already' | 'installed' }
   | { readonly host: string; readonly outcome: 'failed'; readonly why: string };
 
-type Input = Pick<RunInput, 'cluster' | 'stateRoot' | 'clock' | 'transport' | 'limit' | 'signal'>;
+type Input = Pick<RunInput, 'cluster' | 'stateRoot' | 'access' | 'clock' | 'transport' | 'limit' | 'signal'>;
 
 export async function authorizeFlow(input: Input, wish: Authorizing): Promise<readonly Authorized[]> {
   const outcomes: Authorized[] = [];

@@ -16,13 +16,13 @@ interface Flags {
 
 export const hostAuthorizeCommand = command<Flags, [string]>({
   brief: 'Install your SSH key on freshly installed hosts',
-  usage: '[--user NAME] [--key FILE] [--limit HOSTS] [SPEC]',
+  usage: '[--user NAME] [--key FILE] [--limit HOSTS] [--lab] [SPEC]',
   description: [
     'Logs in with a password wherever hastack cannot log in yet, and adds your public key for ssh.user of the spec.',
     'With ssh.sudo, that user also gets sudo without a password. ssh, sudo and su ask for the passwords themselves.',
   ].join('\n'),
   examples: [{ command: 'hastack host authorize --user anna', does: "as the user that Debian's installer created" }],
-  uses: ['limit', 'state'],
+  uses: ['lab', 'limit', 'state'],
   flags: {
     user: {
       kind: 'parsed',
@@ -53,7 +53,8 @@ async function authorize(call: Call<Flags>, spec: string): Promise<number> {
   });
   if ('entered' in prepared) return prepared.entered;
   const { input } = prepared;
-  const key = await readKey(world, flags.key === undefined ? usualKeys(world, input.cluster.ssh) : [flags.key]);
+  const { ssh } = input.access ?? input.cluster;
+  const key = await readKey(world, flags.key === undefined ? usualKeys(world, ssh) : [flags.key]);
   if (!world.interactive) {
     throw new HastackError({ code: 'usage', message: 'passwords need a terminal', hint: 'run this command in one' });
   }
@@ -62,7 +63,7 @@ async function authorize(call: Call<Flags>, spec: string): Promise<number> {
     world.stderr.write(`${host}:\n`);
     return world.attach(argv);
   };
-  const hosts = await authorizeFlow(input, { user: flags.user ?? input.cluster.ssh.user, key, attach });
+  const hosts = await authorizeFlow(input, { user: flags.user ?? ssh.user, key, attach });
   const lines = hosts.map(
     (each) => `${each.host}: ${each.outcome === 'failed' ? `failed: ${each.why}` : `key ${each.outcome}`}\n`,
   );
