@@ -53,7 +53,7 @@ describe('health checks of a host', () => {
   it('may say that they will be green without help, which nobody waits for', () => {
     const results = parseChecks('ctl1', [check('copies', ''), check('service', '')], '0 75 9 % missing\n1 1 down');
     expect(parseChecks('ctl1', [check('late', '')], '0 124 valid')).toMatchObject([
-      { ok: false, detail: 'no answer within 25 s' },
+      { ok: false, detail: 'the check timed out after 25 s' },
     ]);
     expect(results.map(isWaitedFor)).toEqual([false, true]);
     expect(results.map(({ ok }) => ok)).toEqual([false, false]);

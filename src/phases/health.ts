@@ -149,7 +149,7 @@ export function parseChecks(host: string, checks: readonly HostCheck[], output: 
       name: each.check.name,
       ok: code === '0',
       // timeout(1) ended it: what it had printed by then may read as if all was well.
-      detail: code === '124' ? `no answer within ${CHECK_TIMEOUT} s` : detail.join(' ').trim(),
+      detail: code === '124' ? `the check timed out after ${CHECK_TIMEOUT} s` : detail.join(' ').trim(),
     };
     if (!result.ok && each.check.advisory === true) return { ...result, ok: true, warning: true };
     return code === String(MENDS_ITSELF) ? { ...result, mendsItself: true } : result;
