@@ -13,8 +13,16 @@ hosts:
   ctl2: { roles: [control, network], addresses: { management: 10.10.1.12 } }
   ctl3: { roles: [control, network], addresses: { management: 10.10.1.13 } }
   cmp1: { roles: [storage, compute], addresses: { management: 10.10.1.21 } }
-services: { ceph: { devices: { empty: true } }, glance: { store: ceph }, etcd: true, horizon: false, heat: true }
-# Fewer health checks and heartbeats, as in three-servers.yaml.
+# Five replicas of every API do not fit on two cores: only Keystone, Nova and Neutron follow the controllers.
+services:
+  ceph: { devices: { empty: true } }
+  glance: { store: ceph, hosts: [ctl2] }
+  placement: { hosts: [ctl3] }
+  cinder: { hosts: [ctl1, ctl2] }
+  heat: { hosts: [ctl1, ctl3] }
+  etcd: true
+  horizon: false
+# Fewer health checks and heartbeats: with the defaults, the idle twins use most of two slow cores.
 lab:
   config:
     haproxy.cfg: { defaults: { default-server: inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2 } }

@@ -15,7 +15,7 @@ hosts:
 services: { rabbitmq: true, etcd: true, horizon: false }
 # Nothing serves the repository: only the timers and agents matter.
 backups: { repository: 'rest:http://127.0.0.1:8000/cloud', key: backups.key }
-# Fewer health checks and heartbeats, as in three-servers.yaml.
+# Fewer health checks and heartbeats: with the defaults, the idle twins use most of two slow cores.
 lab:
   config:
     haproxy.cfg: { defaults: { default-server: inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2 } }

@@ -31,12 +31,9 @@ services:
   monitoring: { hosts: [srv1] }
   # srv3 stands in for an external load balancer.
   desktops: { vip: desk, proxyFrom: [10.10.1.13/32] }
-# The disk holds the graphical guest. Fewer health checks and heartbeats: with the defaults, the idle twins use most of two slow cores.
+# The disk holds the graphical guest.
 lab:
   disk: 16G
-  config:
-    haproxy.cfg: { defaults: { default-server: inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2 } }
-    etcd.conf: { ETCD_HEARTBEAT_INTERVAL: 500, ETCD_ELECTION_TIMEOUT: 5000 }
 cloud:
   flavors:
     tiny: { vcpus: 1, ram: 128M, disk: 1 }

@@ -39,11 +39,6 @@ services:
   etcd: true
   heat: true
   instance-ha: true
-# Fewer health checks and heartbeats: with the defaults, the idle twins use most of two slow cores.
-lab:
-  config:
-    haproxy.cfg: { defaults: { default-server: inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2 } }
-    etcd.conf: { ETCD_HEARTBEAT_INTERVAL: 500, ETCD_ELECTION_TIMEOUT: 5000 }
 cloud:
   networks:
     public: { physical: external, external: true }
