@@ -54,6 +54,7 @@ rows:
       ]
     - [enable_hacluster, 'yes', 'services.instance-ha deploys Pacemaker']
     - [enable_ceph_rgw, 'yes', 'the gateway stays with your Ceph; services.radosgw needs a Ceph that hastack deploys']
+    - ['enable_(central_logging|fluentd)', 'yes', 'logs: true below services collects the journals, without OpenSearch']
     - [enable_mariabackup, 'yes', 'schedule `hastack backup` instead']
     - ['enable_swift(_s3api)?', 'yes', 'name empty disks in services.swift.devices; rings and objects are not taken over']
     - [enable_letsencrypt, 'yes', 'write tls: { acme: { acceptTerms: true } }, in place of tls.public']

@@ -66,6 +66,8 @@ describe('an override', () => {
     ['haproxy.cfg: { backend keystne: { retries: 2 } }', /mean backend keystone/],
     ['keepalived.conf: { vrrp_instance publc: { advert_int: 2 } }', /mean vrrp_instance public/],
     ['keystone.service: { Servce: { Nice: 1 } }', /mean Service/],
+    ['keystone.service: { Service: { LimitNOFIL: 5 } }', /mean LimitNOFILE/],
+    ['local_settings.py: { SESION_TIMEOUT: 5 }', /mean SESSION_TIMEOUT/],
     ['sysctl.conf: { vm.swapiness: 9 }', /mean vm.swappiness/],
     ['local_settings.py: { TIME_ZOEN: UTC }', /mean TIME_ZONE/],
     ['chrony.conf: { maxdistance: 3 }', /no file named chrony.conf.* Write the base name/],

@@ -106,6 +106,7 @@ describe('Kolla-Ansible', () => {
     ['', { 'group_vars/all.yml': '$ANSIBLE_VAULT;1.1;AES256\nhunter2' }, 'group_vars/all.yml:1:1: expected'],
     ['', { 'config/nova/policy.yaml': 'a: hunter2' }, 'config/nova/policy.yaml: this file is not imported'],
     ['', { 'config/keystone/domains/keystone.ad.conf': '[ldap]\npassword = hunter2' }, 'below services.keystone.ldap'],
+    ['enable_central_logging: yes', {}, 'logs: true'],
     ['enable_swift: yes', {}, 'services.swift.devices'],
     ['enable_letsencrypt: yes', {}, 'tls: { acme:'],
     ['', { hosts: THREE }, 'a new Ceph, which takes every empty disk'],

@@ -1,5 +1,6 @@
 // Typing errors that the audit cannot see in a file alone: an override adds a section or option whose name is one edit
-// from one that hastack writes there, or that the OpenStack service declares.
+// from one that hastack writes there, that the OpenStack service declares, or that is commonly set there.
+import { OPTIONS } from '#knowledge/options';
 import { vocabulariesOf } from '../../audit/releases/openstack.ts';
 import { isWithinEdits } from '../../lib/nearest.ts';
 import type { ConfigEntry } from '../../spec/config-entries.ts';
@@ -12,6 +13,7 @@ export interface NearName {
 
 /** Shorter names are often one edit from another valid one. */
 const SHORTEST = 4;
+const COMMON = Object.entries(OPTIONS.maps['overrides.common'] ?? {});
 
 export function nearName({ section, option }: ConfigEntry, { file, original }: RenderedLine): NearName | undefined {
   // MariaDB has groups such as mariadb and mariadbd, and the audit knows all of its names.
@@ -28,6 +30,7 @@ export function nearName({ section, option }: ConfigEntry, { file, original }: R
   if (declared.length > 0) return undefined;
   const meant = oneEditFrom(option, [
     ...(original.match(/^[\w.-]+(?= ?=)/gm) ?? []),
+    ...COMMON.flatMap(([part, names]) => (file.path.includes(part) ? names : [])),
     ...vocabularies.flatMap((each) => each.words().filter((word) => each.has(lower, word))),
   ]);
   return meant === undefined ? undefined : { on: 'option', meant };
