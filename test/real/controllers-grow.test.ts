@@ -13,6 +13,7 @@ import {
   expectNoRecords,
   hostsWith,
   on,
+  removeDeadHost,
   removeHost,
   resized,
   said,
@@ -61,14 +62,14 @@ function controller(digit: number): string {
 }
 
 /** Rows and objects survive it. */
-async function remove(host: string, kills: readonly RegExp[] = []): Promise<void> {
+async function remove(host: string, removal: (host: string) => Promise<void>): Promise<void> {
   const lab = await labOf(SPEC);
   const user = 'swift' in lab.cluster.services ? { lab, client: stockClient(lab) } : undefined;
   try {
     const stored = user && (await CONTAINER.create(user));
     const contents = async () => user && stored && CONTAINER.contents(user, stored.id);
     const before = await contents();
-    await underWrites(async () => removeHost(host, kills));
+    await underWrites(async () => removal(host));
     await settle();
     await expectNoRecords([host]);
     expect(await contents()).toBe(before);
@@ -92,12 +93,14 @@ describe.skipIf(TWINS === undefined)('three controllers', { timeout: 90 * MINUTE
   });
 
   it('3: shrink to four, also when the removal is killed', async () => {
-    await remove(controller(1), KILLS);
+    await remove(controller(1), async (host) => removeHost(host, KILLS));
     expect(Number(await on(controller(2), SIZES.galera))).toBe(4);
   });
 
   it('4: shrink to three', async () => {
-    await remove(controller(4));
+    // Pacemaker would fence a dead host and power it on again.
+    const fenced = 'pacemaker' in (await labOf(SPEC)).cluster.services;
+    await remove(controller(4), fenced ? removeHost : removeDeadHost);
     await expectMembers(3);
   });
 

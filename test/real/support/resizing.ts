@@ -86,6 +86,12 @@ export async function removeHost(host: string, kills: readonly RegExp[] = []): P
   writeFileSync(resized(), smaller.text);
 }
 
+export async function removeDeadHost(host: string): Promise<void> {
+  await hastack('lab', 'power', 'off', '--spec', SPEC, host);
+  await shown('host', 'remove', '--is-off', '--yes', '--lab', host, resized());
+  writeFileSync(resized(), withoutHost(readFileSync(resized(), 'utf8'), host).text);
+}
+
 function openKills(host: string, kills: readonly RegExp[]): readonly RegExp[] {
   const made = existsSync(KILLED) ? readFileSync(KILLED, 'utf8').split('\n') : [];
   return kills.filter((step) => !made.includes(`${host} ${step}`));
