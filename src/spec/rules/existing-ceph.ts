@@ -15,18 +15,8 @@ export default specRule({
   source: 'https://docs.ceph.com/en/reef/rbd/rbd-openstack/',
   reads: ['services', 'hosts', 'preset', 'lab'],
   check: (input) =>
-    input.cluster.existingCeph === undefined ? notInLab(input) : [ON_TRIAL, ...withoutEffect(input), ...inFiles(input)],
+    input.cluster.existingCeph === undefined ? notInLab(input) : [...withoutEffect(input), ...inFiles(input)],
 });
-
-const ON_TRIAL: Hit = {
-  path: PATH,
-  on: 'key',
-  severity: 'info',
-  impact: 'What Ceph itself says was tried; a whole cloud on one that was there before was not.',
-  message: 'This version has not yet run an instance from an existing Ceph.',
-  remediation:
-    'After apply let hastack use it as your users will, with an image, a volume and an instance: hastack verify.',
-};
 
 function notInLab({ spec }: RuleInput): readonly Hit[] {
   if (spec.lab?.existingCeph !== true) return [];
