@@ -264,6 +264,14 @@ const CASES: readonly Case[] = [
   },
   { why: 'nothing', text: '', at: '1:1', rule: 'spec.yaml', says: 'empty', write: 'hastack init' },
   {
+    why: 'a service without hosts',
+    text: add('services: { keystone: { hosts: [] } }'),
+    at: '8:32',
+    rule: 'spec.value',
+    says: 'services.keystone.hosts: an empty list is not',
+    write: 'host names',
+  },
+  {
     why: 'a list',
     text: '- a\n- b\n',
     at: '1:1',

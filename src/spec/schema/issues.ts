@@ -266,7 +266,8 @@ function describe(input: unknown): string {
   if (input === null || input === undefined) return 'nothing';
   if (typeof input === 'string') return show(input);
   if (typeof input === 'number' || typeof input === 'boolean') return String(input);
-  return Array.isArray(input) ? 'a list' : 'a mapping';
+  if (!Array.isArray(input)) return 'a mapping';
+  return input.length === 0 ? 'an empty list' : 'a list';
 }
 
 const SHOWN = 60;
