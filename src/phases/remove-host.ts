@@ -33,7 +33,8 @@ export interface Removing {
 }
 
 /** Seconds, as before maintenance. */
-const HEALTHY_SECONDS = 60;
+/** Several rounds of checks: on a busy host one takes up to 35 s. */
+const HEALTHY_SECONDS = 180;
 
 export function workOf({ run, connections: { sessions, unreachable } }: Pick<Removing, 'run' | 'connections'>): Work {
   return { ...run.engine, sessions, unreachable, power: new Map() };

@@ -82,7 +82,7 @@ describe.skipIf(TWINS === undefined)('three controllers', { timeout: 90 * MINUTE
   withResidentTenant();
 
   it('1: do not become two', async () => {
-    expect(await said('host', 'remove', '--yes', '--lab', controller(3), SPEC)).toMatch(/Galera (has|would have) 2/);
+    expect(await said('host', 'remove', '--yes', '--lab', controller(1), SPEC)).toMatch(/Galera (has|would have) 2/);
   });
 
   it('2: grow to five', async () => {

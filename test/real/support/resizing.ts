@@ -202,6 +202,8 @@ GRANT INSERT ON proof.* TO proof@'%' IDENTIFIED BY '${password}';`;
     vip,
     'proof',
     file,
+    // Milliseconds between rows: five controllers leave little CPU time.
+    '400',
   ]);
   const writer = spawn(program, words, { stdio: ['ignore', 'pipe', 'inherit'] });
   const told = textOf(writer.stdout);

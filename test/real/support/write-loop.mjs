@@ -1,11 +1,11 @@
-// Numbered rows through the VIP of the database, one after the other: node write-loop.mjs ADDRESS USER PASSWORD-FILE.
+// Numbered rows through the VIP of the database, one after the other: node write-loop.mjs ADDRESS USER PASSWORD-FILE [MS].
 // A write has 2 s; after a failure it connects anew. On SIGTERM prints one JSON line: the rows that were acknowledged, and the
 // pauses between two of them that were longer than a second.
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createConnection } from 'mysql2/promise';
 
-const [host, user, passwordFile] = process.argv.slice(2);
+const [host, user, passwordFile, interval = 100] = process.argv.slice(2);
 const options = { host, user, password: readFileSync(passwordFile, 'utf8'), database: user, connectTimeout: 2000 };
 const acknowledged = [];
 const pauses = [];
@@ -29,5 +29,5 @@ for (let number = Date.now(); ; number += 1) {
     connection?.destroy();
     connection = undefined;
   }
-  await sleep(100);
+  await sleep(Number(interval));
 }
