@@ -29,8 +29,10 @@ export async function awaitHealthy(
     ...(signal === undefined ? {} : { signal }),
     what: 'all health checks to be green',
     hint: '`hastack status` shows the failing checks; fix them, then run the same command again',
-    probe: async () => {
+    probe: async (over) => {
       const results = await look(signal);
+      // Checks that outlast the deadline lose their connection, which says nothing about the hosts.
+      over.throwIfAborted();
       const red = results.filter((each) => isWaitedFor(each) && matters(each.host));
       if (red.length === 0) {
         tellOpen(run, results);

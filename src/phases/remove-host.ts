@@ -32,7 +32,6 @@ export interface Removing {
   readonly desk: CloudDesk | undefined;
 }
 
-/** Seconds, as before maintenance. */
 /** Several rounds of checks: on a busy host one takes up to 35 s. */
 const HEALTHY_SECONDS = 180;
 
