@@ -72,6 +72,11 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   return labFrom(options, { stateDir, paths, settings, cluster: settings?.cluster ?? options.cluster });
 }
 
+/** As `lab up` last made them; none if the lab is down. */
+export async function existingTwins(stateDir: string): Promise<readonly Host[]> {
+  return (await readJson<LabSettings>(labPaths(stateDir).settings))?.cluster.hosts ?? [];
+}
+
 /** The same lab with the cluster that was given now, for `lab up`. */
 export function withSettings(lab: Lab, settings: LabSettings): Lab {
   return {

@@ -6,17 +6,20 @@ import type { Bmc, Cluster, FileOverrides, Host, OptionValue, TwinDifference } f
 import { nfsExport } from '../model/mirror-share.ts';
 import { foreignNfsUsers } from '../model/nfs.ts';
 import { diskName, isBlockDevice, swiftOptions, withPaths } from '../model/swift.ts';
-import { contains, nthAddress, overlaps } from './addresses.ts';
+import { contains, overlaps } from './addresses.ts';
 import { own } from './lookup.ts';
 import { pathText } from './positions.ts';
 import { optionsFor } from './services.ts';
 import { FEW_PROCESSORS, NO_DISKS } from './services/shared.ts';
+import { twinAddresses } from './twin-addresses.ts';
 import { layLinks, layTuned } from './twin-links.ts';
 import { layTunnels } from './twin-tunnels.ts';
 
 export interface TwinSettings {
   /** Boards of the twins, by host name, where the lab wants others than the profile gives. */
   readonly bmc?: Readonly<Record<string, Bmc>>;
+  /** The twins of a lab that is up, which keep the addresses that it gave them. */
+  readonly existing?: readonly Host[];
   /** Package cache of the lab. */
   readonly aptProxy?: string;
   /** Where the probes of drills come from: the operator's addresses in the lab. */
@@ -257,9 +260,11 @@ function layAccess(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
 }
 
 function layHosts(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
-  const boards = freeBoards(cluster);
+  const [cidr, existing] = [freeBoards(cluster), settings.existing ?? []];
+  const addresses =
+    cidr === undefined ? [] : twinAddresses(cluster.hosts, { cidr, existing, addressOf: ({ bmc }) => bmc?.address });
   const twins = cluster.hosts.map((host, index) => {
-    const bmc = own(settings.bmc, host.name) ?? boardOf(host, boards, index);
+    const bmc = own(settings.bmc, host.name) ?? boardOf(host, addresses[index]);
     return twinOf(cluster, host, bmc);
   });
   return {
@@ -305,13 +310,12 @@ function freeBoards(cluster: Cluster): string | undefined {
 }
 
 /** A Redfish board of the spec stays; one that speaks IPMI is served as Redfish at its address. */
-function boardOf(host: Host, network: string | undefined, index: number): Bmc | undefined {
+function boardOf(host: Host, address: string | undefined): Bmc | undefined {
   if (host.bmc !== undefined) {
     if (host.bmc.kind === 'redfish') return host.bmc;
     // Several behind one address, which differed by their ports, are then systems of one board.
     return { ...host.bmc, kind: 'redfish', port: BMC_PORTS.redfish, system: host.name };
   }
-  const address = network === undefined ? undefined : nthAddress(network, index + 1);
   return address === undefined ? undefined : { kind: 'redfish', address, port: BMC_PORTS.redfish, user: 'admin' };
 }
 

@@ -1,9 +1,10 @@
 // What instances' networks need on twins: containers have no openvswitch module, so Open vSwitch forwards in a process,
 // and then tunnels need a network of their own. All of it could stand in a spec. Nothing changes without Neutron, nor where the spec
 // names a datapath or has routers of Neutron's agents on compute hosts: with the kernel's datapath, twins get a kernel of their own.
-import type { Cluster, Network, TwinDifference } from '../model/cluster.ts';
+import type { Cluster, Host, Network, TwinDifference } from '../model/cluster.ts';
 import { hostsWithRole } from '../model/cluster.ts';
-import { nthAddress, overlaps } from './addresses.ts';
+import { overlaps } from './addresses.ts';
+import { twinAddresses } from './twin-addresses.ts';
 
 const NAME = 'tunnel';
 const INTERFACE = 'tun0';
@@ -12,7 +13,10 @@ const KERNEL = "the machine's kernel gives containers no openvswitch module, so 
 const BRIDGE =
   'tunnels of Open vSwitch in a process need their address on one of its bridges, so a network of their own';
 
-export function layTunnels(cluster: Cluster): {
+export function layTunnels(
+  cluster: Cluster,
+  { existing = [] }: { readonly existing?: readonly Host[] } = {},
+): {
   readonly cluster: Cluster;
   readonly differences: readonly TwinDifference[];
 } {
@@ -26,11 +30,11 @@ export function layTunnels(cluster: Cluster): {
     twin: 'netdev',
     reason: KERNEL,
   };
-  const moved = ownNetwork({ ...cluster, services });
+  const moved = ownNetwork({ ...cluster, services }, existing);
   return { cluster: moved.cluster, differences: [datapath, ...moved.differences] };
 }
 
-function ownNetwork(cluster: Cluster): ReturnType<typeof layTunnels> {
+function ownNetwork(cluster: Cluster, existing: readonly Host[]): ReturnType<typeof layTunnels> {
   const shared = Object.entries(cluster.uses).some(([use, name]) => use !== NAME && name === cluster.uses.tunnel);
   const cidr = CANDIDATES.find((each) => !cluster.networks.some((network) => overlaps(network.cidr, each)));
   if (!shared || cidr === undefined || cluster.networks.some(({ name }) => name === NAME)) {
@@ -46,8 +50,9 @@ function ownNetwork(cluster: Cluster): ReturnType<typeof layTunnels> {
     interface: INTERFACE,
   };
   const joined = new Set(hostsWithRole(cluster, 'network', 'compute'));
+  const addresses = twinAddresses(cluster.hosts, { cidr, existing, addressOf: (twin) => twin.addresses[NAME] });
   const hosts = cluster.hosts.map((host, index) => {
-    const address = nthAddress(cidr, index + 1);
+    const address = addresses[index];
     if (!joined.has(host) || address === undefined) return host;
     return {
       ...host,

@@ -76,7 +76,7 @@ async function smallerSpec(
     const lines = critical.map(({ message, remediation }) => `  ${message} ${remediation}`);
     throw refused([`without ${host}, apply would refuse the spec:`, ...lines].join('\n'), 'nothing was changed');
   }
-  const files = await withSpecFiles(flags.lab ? await twinCluster(cluster) : cluster, world);
+  const files = await withSpecFiles(flags.lab ? await twinCluster(cluster, input.cluster.hosts) : cluster, world);
   const places = paths.map(
     (path) => `${formatPosition(input.positionOf?.(path) ?? { file: spec })}  ${path.join('.')}`,
   );

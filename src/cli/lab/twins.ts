@@ -3,7 +3,7 @@
 import type { Lab, LabOptions, LabProgress } from '../../lab/context.ts';
 import type { LabStatus } from '../../lab/status.ts';
 import { plural } from '../../lib/text.ts';
-import type { Cluster } from '../../model/cluster.ts';
+import type { Cluster, Host } from '../../model/cluster.ts';
 import { openSpec } from '../checked-spec.ts';
 import type { LoadedSpec } from '../../spec/load.ts';
 import type { Call, CliContext } from '../command.ts';
@@ -61,13 +61,14 @@ export interface Twins {
 
 /** `command`: what wants to go to the twins. Without one they are only handled. */
 export async function openTwins(call: Call<object>, spec = DEFAULT_SPEC, command?: string): Promise<Twins> {
-  const { openLab } = await import('../../lab/context.ts');
+  const { existingTwins, openLab } = await import('../../lab/context.ts');
   const { cluster: real, doubts, loaded } = await openSpec(command ?? 'lab', spec);
-  const cluster = await twinCluster(real);
   const { world, flags } = call;
+  const stateDir = labDirectory({ spec, cluster: real.name, state: flags.state });
+  const cluster = await twinCluster(real, await existingTwins(stateDir));
   const options: LabOptions = {
     cluster,
-    stateDir: labDirectory({ spec, cluster: cluster.name, state: flags.state }),
+    stateDir,
     clock: world.clock,
     random: world.randomBytes,
     onProgress: (progress) => world.stderr.write(progressText(progress)),
@@ -77,7 +78,7 @@ export async function openTwins(call: Call<object>, spec = DEFAULT_SPEC, command
 }
 
 /** With the twin profile laid over it. */
-export async function twinCluster(real: Cluster): Promise<Cluster> {
+export async function twinCluster(real: Cluster, existing: readonly Host[]): Promise<Cluster> {
   const [{ layTwinProfile }, { packageProxyUrl }, { vantageAddress }, { nfsServer }] = await Promise.all([
     import('../../spec/twin-profile.ts'),
     import('../../lab/package-cache.ts'),
@@ -85,6 +86,7 @@ export async function twinCluster(real: Cluster): Promise<Cluster> {
     import('../../lab/nfs-server.ts'),
   ]);
   return layTwinProfile(real, {
+    existing,
     aptProxy: packageProxyUrl(real),
     operators: real.networks.map(({ name }) => vantageAddress(real, name)),
     nfsServer: nfsServer(real)?.sshAddress,
