@@ -25,6 +25,7 @@ import { SPEC, TWINS } from './support/running-twins.ts';
 import { labOf, stockClient } from './support/stock-client.ts';
 import { withResidentTenant } from './support/tenant/hooks.ts';
 import { CONTAINER } from './support/tenant/stored-objects.ts';
+import { assertTenantIntact } from './support/tenant/tenant.ts';
 
 const KILLS = [/^make RabbitMQ forget/, /^remove the member on \w+ from etcd/, /^restart MariaDB/];
 
@@ -72,6 +73,7 @@ async function remove(host: string, removal: (host: string) => Promise<void>): P
     await underWrites(async () => removal(host));
     await settle();
     await expectNoRecords([host]);
+    if ('nova' in lab.cluster.services) await assertTenantIntact(lab);
     expect(await contents()).toBe(before);
   } finally {
     user?.client.close();
