@@ -45,3 +45,10 @@ it('says what to do when other hosts are written in terms of it', () => {
   expect(() => withoutHost(text, 'a')).toThrow(/anchor/);
   expect(withoutHost(text, 'b').paths).toEqual([['hosts', 'b']]);
 });
+
+it('refuses to remove the only host of a service, but not of a list that may be empty', () => {
+  const text =
+    'services: { horizon: { hosts: [a] }, nova: { aggregates: { ssd: { hosts: [b] } } } }\nlab: { ownKernel: [b] }\n';
+  expect(() => withoutHost(text, 'a')).toThrow('a is the only host in services.horizon.hosts');
+  expect(withoutHost(text, 'b').paths).toHaveLength(2);
+});

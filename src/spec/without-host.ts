@@ -6,6 +6,7 @@ import type { SpecPath } from './positions.ts';
 /** Paths of the mappings whose keys, and of the lists whose items, are hosts. */
 const BY_HOST = /^(hosts|config\.hosts|lab\.config\.hosts|services\.swift\.(devices|drain))$/;
 const HOST_LISTS = /^((services|vips)\..+\.(hosts|monitors)|lab\.ownKernel)$/;
+const MAY_BE_EMPTY = /^(services\.nova\.aggregates|lab)\./;
 
 export interface SmallerSpec {
   readonly text: string;
@@ -34,6 +35,7 @@ function deleteFrom(node: unknown, { host, path }: { readonly host: string; read
     const index = HOST_LISTS.test(path.join('.')) ? node.items.findIndex(isHost) : -1;
     if (index < 0) return [];
     node.items = node.items.filter((each) => !isHost(each));
+    if (node.items.length === 0 && !MAY_BE_EMPTY.test(path.join('.'))) throw onlyHost(host, path);
     return [[...path, index]];
   }
   if (!isMap(node)) return [];
@@ -43,4 +45,12 @@ function deleteFrom(node: unknown, { host, path }: { readonly host: string; read
     return named ? [[...path, host]] : [];
   }
   return node.items.flatMap(({ key, value }) => deleteFrom(value, { host, path: [...path, String(key)] }));
+}
+
+function onlyHost(host: string, path: SpecPath): HastackError {
+  return new HastackError({
+    code: 'refused',
+    message: `${host} is the only host in ${path.join('.')}`,
+    hint: 'name another host there or delete the entry, run `hastack apply`, then remove the host',
+  });
 }

@@ -50,7 +50,8 @@ async function removeHost(call: Call<RemoveFlags>, ...words: readonly [string, s
     const { error } = await removeHostFlow(prepared.input, { host, after, isOff: call.flags.isOff ?? false, confirm });
     if (error !== undefined) return exitCodeOf(error);
     output.close();
-    const next = `${host} is removed. Power it off, and delete it from the spec:\n${places.map((each) => `  ${each}\n`).join('')}`;
+    const power = call.flags.isOff ? 'Keep it off' : 'Power it off';
+    const next = `${host} is removed. ${power}, and delete it from the spec:\n${places.map((each) => `  ${each}\n`).join('')}`;
     if (!call.flags.json) call.world.stdout.write(next);
     return 0;
   } finally {
