@@ -68,6 +68,11 @@ describe('Kolla-Ansible', () => {
     expect([critical, listed]).toEqual([[], '']);
   }); // prettier-ignore
 
+  it('does not suggest the address of an external load balancer as a free one', async () => {
+    const { cluster } = await kolla('enable_haproxy: no\nkolla_external_vip_address: 192.0.2.12');
+    expect(cluster?.vips.map(({ address }) => address)).toEqual(['192.0.2.13', '192.0.2.14']);
+  });
+
   it.each([
     'kolla_future_key: hunter2',
     'block: |\n  hunter2',

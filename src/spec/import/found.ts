@@ -57,6 +57,8 @@ export interface FoundCloud {
   readonly apart: readonly (Said & { readonly card: string })[];
   readonly publicVip: FoundVip;
   readonly internalVip: FoundVip;
+  /** Addresses that the cloud uses, which must not be suggested for a VIP. */
+  readonly occupied?: readonly string[];
   /** Lines below `services`. */
   readonly services: readonly Said[];
   /** Lines below `config`. */

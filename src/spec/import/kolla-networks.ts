@@ -15,7 +15,7 @@ type Vips = Pick<FoundCloud, 'publicVip' | 'internalVip'>;
 export function networksOf(
   settings: Settings,
   placed: readonly Placed[],
-): Vips & Pick<FoundCloud, 'hosts' | 'card' | 'providers' | 'apart'> {
+): Vips & Pick<FoundCloud, 'hosts' | 'card' | 'providers' | 'apart' | 'occupied'> {
   const all = placed.map(({ host }) => host);
   const addresses = all.flatMap((host) => addressOf(settings, host) ?? []);
   const differs = (key: string, other: string): boolean =>
@@ -40,6 +40,9 @@ export function networksOf(
     providers,
     apart,
     ...vipsOf(settings, all, addresses),
+    occupied: ['internal', 'external'].flatMap(
+      (side) => parseAddress(settings.of(undefined, `kolla_${side}_vip_address`) ?? '') ?? [],
+    ),
   };
 }
 

@@ -43,14 +43,17 @@ interface Site {
   readonly taken: ReadonlySet<string>;
 }
 
-function siteOf({ card, hosts, publicVip, internalVip }: FoundCloud): Site {
+function siteOf({ card, hosts, publicVip, internalVip, occupied = [] }: FoundCloud): Site {
   const own = hosts.flatMap(({ address }) => address ?? []);
   const vips = [publicVip, internalVip].flatMap(({ address }) => address?.value ?? []);
   // On a card of its own a VIP says nothing about where the hosts are.
   const beside = [publicVip, internalVip].flatMap(({ address, card: vipCard = card?.value }) =>
     vipCard === card?.value ? (address?.value ?? []) : [],
   );
-  return { management: networkAround(own.length > 0 ? own : beside.slice(-1)), taken: new Set([...own, ...vips]) };
+  return {
+    management: networkAround(own.length > 0 ? own : beside.slice(-1)),
+    taken: new Set([...own, ...vips, ...occupied]),
+  };
 }
 
 /** Most networks are a /24; a larger one where the addresses need it. */
