@@ -9,13 +9,16 @@ import { AGGREGATES_PROGRAM } from './program.ts';
 
 const WANTED = { ssd: { hosts: ['cmp1', 'cmp2'], zone: 'east', properties: { ssd: 'true' } } };
 
-/** `differences(wanted, present, known)` of the program itself. */
-function steps(wanted: unknown, present: unknown, known: readonly string[]): unknown {
+/** Calls a function of the program itself. */
+function call(name: string, ...values: unknown[]): unknown {
   const ask =
-    'import json,sys\nscope={"__name__":"program"}\nexec(sys.argv[1],scope)\nw,p,k=json.loads(sys.argv[2])\nprint(json.dumps(scope["differences"](w,p,set(k))))';
-  const output = execFileSync('python3', ['-c', ask, AGGREGATES_PROGRAM, JSON.stringify([wanted, present, known])]);
+    'import json,sys\nscope={"__name__":"program"}\nexec(sys.argv[1],scope)\nprint(json.dumps(list(scope[sys.argv[2]](*json.loads(sys.argv[3])))))';
+  const output = execFileSync('python3', ['-c', ask, AGGREGATES_PROGRAM, name, JSON.stringify(values)]);
   return JSON.parse(output.toString()) as unknown;
 }
+
+const steps = (wanted: unknown, present: unknown, known: readonly string[]) =>
+  call('differences', wanted, present, known);
 
 describe('host aggregates', () => {
   it('are made, with their zone, properties and the hosts that Nova knows', () => {
@@ -25,6 +28,11 @@ describe('host aggregates', () => {
       ['add_host', 'ssd', 'cmp1'],
       ['await_host', 'ssd', 'cmp2'],
     ]);
+  });
+
+  it('wait for a host that has no resource provider yet', () => {
+    const nodes = ['cmp1', 'cmp2'].map((host) => ({ service: { host }, hypervisor_hostname: `${host}.example.org` }));
+    expect(call('registered', nodes, [{ name: 'cmp2.example.org' }])).toEqual(['cmp2']);
   });
 
   it('are left alone when they are as wanted, whatever else the cloud has', () => {

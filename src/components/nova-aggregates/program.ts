@@ -46,10 +46,17 @@ def differences(wanted, present, known):
 
 ${NOVA_API}
 
-def todo(compute, wanted):
+def registered(nodes, providers):
+    """Hosts with a resource provider. Nova adds others to an aggregate too, but not to its mirror in Placement."""
+    names = {each["name"] for each in providers}
+    return {each["service"]["host"] for each in nodes if each["hypervisor_hostname"] in names}
+
+
+def todo(compute, placement, wanted):
     present = compute.get("/os-aggregates").json()["aggregates"]
-    services = compute.get("/os-services?binary=nova-compute").json()["services"]
-    return differences(wanted, present, {each["host"] for each in services}), {each["name"]: each["id"] for each in present}
+    nodes = compute.get("/os-hypervisors/detail").json()["hypervisors"]
+    providers = placement.get("/resource_providers").json()["resource_providers"]
+    return differences(wanted, present, registered(nodes, providers)), {each["name"]: each["id"] for each in present}
 
 
 def change(compute, ids, step):
@@ -68,10 +75,10 @@ def change(compute, ids, step):
 def main(mode):
     with open(WANTED, encoding="utf-8") as file:
         wanted = json.load(file)
-    compute = api()
+    compute, placement = api(), api(service="placement")
     deadline = time.monotonic() + DEADLINE
     while True:
-        steps, ids = todo(compute, wanted)
+        steps, ids = todo(compute, placement, wanted)
         if mode == "check":
             for step in steps:
                 print(*step)
