@@ -26,7 +26,8 @@ export function checksScript(checks: readonly HealthCheck[]): string {
   return [
     'd=$(mktemp -d)',
     'trap \'rm -rf "$d"\' EXIT',
-    'renice -n 10 $$ >/dev/null',
+    // At 10, eight busy processes on two cores were enough to make checks time out.
+    'renice -n 5 $$ >/dev/null',
     ...jobs,
     'wait',
     `for i in ${own.map(({ index }) => index).join(' ')}; do`,

@@ -20,7 +20,7 @@ export default component({
   after: ['ceph-client', 'ceph-mon', 'ceph-osd'],
   when: deploysCeph,
   steps: [{ on: 'one', resources: poolsAndUsers }],
-  health: () => [{ name: 'Ceph serves all data', script: HEALTH }],
+  health: () => [{ name: 'Ceph serves all data', script: sh`python3 -c ${HEALTH}` }],
   hosted: MONITOR_SEATS,
   // No process of its own.
   failure: () => [],
@@ -43,15 +43,20 @@ function poolsAndUsers(ctx: ClusterContext): readonly Resource[] {
 /**
  * Not HEALTH_OK: Debian 13's managers warn for good of modules that they cannot load. Nor the states of placement
  * groups alone: without a manager they are those of an earlier time.
+ * Through librados, because the `ceph` command needs three times the CPU time and times out on a busy host.
  */
-const JUDGE = `import json, sys
+const HEALTH = `import json, rados, sys
 SERIOUS = ("MON_DOWN", "MGR_DOWN", "OSD_DOWN", "OSD_HOST_DOWN", "OSD_FULL", "OSD_NEARFULL", "POOL_FULL",
            "PG_AVAILABILITY", "PG_DEGRADED", "PG_DAMAGED", "OSD_SCRUB_ERRORS", "SLOW_OPS")
-checks = json.load(sys.stdin).get("checks", {})
+try:
+    with rados.Rados(conffile="", conf={"client_mount_timeout": "15", "rados_mon_op_timeout": "15", "log_to_stderr": "false", "err_to_stderr": "false"}) as ceph:
+        code, answer, reason = ceph.mon_command('{"prefix": "health", "format": "json"}', b"")
+except rados.Error as error:
+    code, reason = 1, error
+if code != 0:
+    sys.exit(f"the monitors do not answer: {reason or code}")
+checks = json.loads(answer).get("checks", {})
 bad = [f"{code}: {checks[code]['summary']['message']}" for code in SERIOUS if code in checks]
 print("; ".join(bad) or "no serious warning")
 # Nobody is away and all is served: copies are being made.
 sys.exit(0 if not bad else ${MENDS_ITSELF} if [code for code in SERIOUS if code in checks] == ["PG_DEGRADED"] else 1)`;
-/** Checks run together at low priority: on a busy host the client is slow to connect, so it gets most of their 25 s. */
-const HEALTH = `answer=$(timeout 23 ceph --connect-timeout 20 health --format json </dev/null 2>/dev/null) || { echo 'the monitors do not answer'; exit 1; }
-printf '%s' "$answer" | ${sh`python3 -c ${JUDGE}`}`;
