@@ -96,6 +96,18 @@ describe('health of the cluster', () => {
   if (host === undefined) throw new Error('no sto1');
   const [health] = ceph.health?.(hostContext(input, host)) ?? [];
   const script = health !== undefined && 'script' in health ? health.script : '';
+  const withRados = (command: string) =>
+    run(
+      `cat >rados.py <<'END'
+import contextlib
+class Error(Exception): pass
+class Rados(contextlib.ExitStack):
+    def __init__(self, **options): super().__init__()
+    def mon_command(self, command, data): ${command}
+END
+${script}`,
+      [],
+    );
   const check = (codes: Readonly<Record<string, string>>): string =>
     JSON.stringify({
       status: 'HEALTH_WARN',
@@ -110,7 +122,11 @@ describe('health of the cluster', () => {
     [{ PG_DEGRADED: '9 % degraded' }, 75, 'PG_DEGRADED: 9 % degraded'],
     [{ OSD_DOWN: '1 osds down', PG_DEGRADED: 'degraded' }, 1, 'OSD_DOWN: 1 osds down; PG_DEGRADED: degraded'],
   ])('%j', (codes, code, said) => {
-    expect(run(script, [check(codes)])).toEqual({ code, said: `${said}\n` });
+    expect(withRados(`return 0, '${check(codes)}', ""`)).toEqual({ code, said: `${said}\n` });
+  });
+
+  it.each(['raise Error("timed out")', 'return -110, b"", "timed out"'])('fails without an answer: %s', (outcome) => {
+    expect(withRados(outcome)).toEqual({ code: 1, said: 'the monitors do not answer: timed out\n' });
   });
 });
 
