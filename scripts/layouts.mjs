@@ -58,7 +58,8 @@ async function main() {
   }
   writePage();
   const passed = LAYOUTS.filter((layout) => resultOn(layout)?.ok === true);
-  console.log(`${passed.length} of ${LAYOUTS.length} layouts passed: ${PAGE}`);
+  const earlier = passed.filter((layout) => !wanted.includes(layout));
+  console.log(`${passed.length} of ${LAYOUTS.length} layouts passed, ${earlier.length} of them earlier: ${PAGE}`);
   return wanted.every((layout) => passed.includes(layout)) ? 0 : 1;
 }
 
