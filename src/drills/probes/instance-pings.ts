@@ -10,16 +10,21 @@ import type { Sample } from './sample.ts';
 /** One for every boot: the program that writes it ends with the instance, and a disk may outlive both. */
 const FILE = '/tmp/hastack-pings-$(cat /proc/sys/kernel/random/boot_id)';
 const NOW = /^now ([\d.]+)$/;
-const LINE = /^(\d+) ([\d.]+) ([\d.]*)$/;
+const LINE = /^(\d+) ([\d.]+)/;
+const REPLY = /seq=(\d+) .*time=([\d.]+) ms$/;
 
-/** For a POSIX shell. Each ping has a process of its own, for none may wait for one that is lost. */
+/**
+ * For a POSIX shell. One ping process keeps the schedule: an emulated guest on a busy host takes seconds to start one.
+ * BusyBox's ping does not report losses, so an empty line every second shows that time passes without a reply.
+ */
 export function pingForEver(address: string, periodMs: number): string {
-  const once = sh`ping -c 1 -W 1 ${address} 2>/dev/null`;
+  const pings = sh`while :; do ping -i ${periodMs / 1000} ${address}; sleep 1; done`;
+  const stamp = 'while read -r line; do read -r up idle </proc/uptime; n=$((${n:-0} + 1)); echo "$n $up $line"; done';
   return [
     `file="${FILE}"`,
     'if [ ! -e "$file" ]; then',
     ': >"$file"',
-    `while :; do read -r up idle </proc/uptime; n=$((\${n:--1} + 1)); (t=$(${once} | sed -n 's/.*time=\\([0-9.]*\\).*/\\1/p'); echo "$n $up $t" >>"$file") & sleep ${periodMs / 1000}; done </dev/null >/dev/null 2>&1 &`,
+    `({ ${pings} & while :; do sleep 1; echo; done; } | ${stamp}) </dev/null >>"$file" 2>/dev/null &`,
     'fi',
     'read -r up idle </proc/uptime',
     'echo "now $up"',
@@ -27,29 +32,51 @@ export function pingForEver(address: string, periodMs: number): string {
   ].join('\n');
 }
 
-export interface InstancePings {
-  readonly command: readonly [string, ...string[]];
-  readonly clock: Clock;
+interface Sampling {
+  readonly periodMs: number;
+  readonly deadlineMs: number;
   readonly onSample: (sample: Sample) => void;
 }
 
+export interface InstancePings extends Sampling {
+  readonly command: readonly [string, ...string[]];
+  readonly clock: Clock;
+}
+
 /** Returns what ends it. */
-export function readPings({ command, clock, onSample }: InstancePings): () => void {
-  const heard = new Set<string>();
+export function readPings({ command, clock, onSample, ...timing }: InstancePings): () => void {
+  let lastLine = 0;
   let bootedMs = Number.POSITIVE_INFINITY;
   const agree = (upMs: number): void => {
     bootedMs = Math.min(bootedMs, clock.monotonic() - upMs);
   };
+  const read = replyReader({ ...timing, onSample: (sample) => onSample({ ...sample, at: bootedMs + sample.at }) });
   const onLine = (line: string): void => {
     const now = NOW.exec(line)?.[1];
     if (now !== undefined) agree(Number(now) * 1000);
-    const [, number = '', up = '', ms = ''] = LINE.exec(line) ?? [];
-    if (number === '' || heard.has(number)) return;
-    heard.add(number);
-    const sentMs = Number(up) * 1000;
-    agree(sentMs);
-    const at = bootedMs + sentMs;
-    onSample(ms === '' ? { at, ms: 1000, ok: false, error: 'timeout' } : { at, ms: Number(ms), ok: true });
+    const [, number = 0, up] = LINE.exec(line) ?? [];
+    if (Number(number) <= lastLine) return;
+    lastLine = Number(number);
+    agree(Number(up) * 1000);
+    read(line, Number(up) * 1000);
   };
   return keepLines({ command, clock, onLine });
+}
+
+/** Makes samples, on the instance's clock. A ping has failed when its reply is overdue, or a later one's has arrived. */
+export function replyReader({ periodMs, deadlineMs, onSample }: Sampling): (line: string, upMs: number) => void {
+  let dueMs: number | undefined;
+  let sequence = -1;
+  return (line, upMs) => {
+    const failUntil = (endMs: number): void => {
+      for (dueMs ??= upMs; dueMs < endMs; dueMs += periodMs)
+        onSample({ at: dueMs, ms: deadlineMs, ok: false, error: 'timeout' });
+    };
+    const [, answered, ms] = REPLY.exec(line) ?? [];
+    if (answered === undefined || Number(ms) > deadlineMs) return failUntil(upMs - deadlineMs);
+    const at = upMs - Number(ms);
+    if (Number(answered) !== sequence + 1) failUntil(at - periodMs / 2);
+    [sequence, dueMs] = [Number(answered), at + periodMs];
+    return onSample({ at, ms: Number(ms), ok: true });
+  };
 }
