@@ -17,8 +17,8 @@ import { readMembers, readResources } from './read.ts';
 import { assess, fullDesired } from './readings.ts';
 import type { Assessment } from './readings.ts';
 
-/** Many members start at once, and each question takes processor time from all of them. */
-const healthPeriodMs = (waitedMs: number): number => Math.min(2000, Math.max(500, waitedMs / 10));
+/** Many members start at once, and each poll takes CPU time from all of them. Backing off adds at most a tenth to a wait. */
+const healthPeriodMs = (waitedMs: number): number => Math.min(10_000, Math.max(500, waitedMs / 10));
 const TELL_EVERY_MS = 5_000;
 
 export interface GroupPlace {
