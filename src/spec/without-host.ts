@@ -51,6 +51,6 @@ function onlyHost(host: string, path: SpecPath): HastackError {
   return new HastackError({
     code: 'refused',
     message: `${host} is the only host in ${path.join('.')}`,
-    hint: 'name another host there or delete the entry, run `hastack apply`, then remove the host',
+    hint: 'add another host there and run `hastack apply`; migrate any volumes or images on the old host, then remove it',
   });
 }
