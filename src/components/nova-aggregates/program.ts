@@ -90,7 +90,7 @@ def main(mode):
         if not missing:
             return 0
         if time.monotonic() > deadline:
-            print("Nova does not know these compute hosts: " + ", ".join(missing), file=sys.stderr)
+            print("not registered with Nova and Placement; see the log of nova-compute on: " + ", ".join(missing), file=sys.stderr)
             return 1
         time.sleep(5)
 
