@@ -147,11 +147,11 @@ const SLOW_TIMERS = [
   ['etcd', 'etcd.conf', '', 'ETCD_ELECTION_TIMEOUT', 5000],
 ] as const;
 
-/** Three hyperconverged twins with Pacemaker use most of two slow cores when idle, and a twin that stalls is fenced. */
+/** Three controllers with Pacemaker and Nova use most of two slow cores when idle, and a twin that stalls is fenced. */
 function laySlowTimers(laid: TwinnedCluster): TwinnedCluster {
   const { services } = laid.cluster;
-  const hyperconverged = hostsWithRole(laid.cluster, 'control').filter(({ roles }) => roles.includes('compute'));
-  if (hyperconverged.length < 3 || !('pacemaker' in services)) return laid;
+  const controllers = hostsWithRole(laid.cluster, 'control');
+  if (controllers.length < 3 || !('pacemaker' in services && 'nova' in services)) return laid;
   return SLOW_TIMERS.filter(([service]) => service in services)
     .map(([, file, section, option, value]) => ({ file, section, option, value, reason: FEW_PROCESSORS }))
     .reduce<TwinnedCluster>(setOption, laid);

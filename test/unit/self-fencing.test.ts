@@ -163,11 +163,12 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     expect(withFencing(clusterSplit, cluster).holdSeconds).toBeGreaterThan(70);
   });
 
-  it('relaxes timers on hyperconverged twins with Pacemaker only', () => {
+  it('relaxes timers only on twins with Pacemaker and Nova', () => {
     const timers = (spec: string): string =>
       ['haproxy.cfg', 'etcd'].map(deployment(layTwinProfile(clusterOf(spec), {}).cluster).text).join('');
     expect(timers(SPEC)).toMatch(/inter 8s[^]*ETCD_ELECTION_TIMEOUT="?5000/);
-    expect(timers(SPEC.replace(', compute]', ']'))).toContain('default-server inter 2500ms');
+    expect(timers(SPEC.replace(', compute]', ']'))).toContain('default-server inter 8s');
+    expect(timers(SPEC.replace('instance-ha: { fencing: watchdog }', ''))).toContain('default-server inter 2500ms');
   });
 
   it('stops sbd only where the spec no longer asks for it', () => {
