@@ -33,11 +33,12 @@ import {
 import { cinderDeparture } from './departure.ts';
 
 const NAME = 'cinder';
-const WORKERS = [
+const WORKERS: readonly { readonly id: string; readonly title: string; readonly startTimeout?: number }[] = [
   { id: 'cinder-scheduler', title: 'Cinder scheduler' },
-  { id: VOLUME_SERVICE, title: 'Cinder volume service' },
+  // It listens only after it has set up its driver and exported every attached volume (Cinder, volume/manager.py).
+  { id: VOLUME_SERVICE, title: 'Cinder volume service', startTimeout: 900 },
   { id: 'cinder-backup', title: 'Cinder backup service' },
-] as const;
+];
 const ALL_UNITS = [API, ...WORKERS.map(({ id }) => id)].map((name) => `unit:${name}`);
 /** Comes with cinder-volume and would listen on every address. */
 const TARGET_DAEMON = 'tgt';
@@ -103,10 +104,10 @@ export default component({
       group: (ctx) => apiGroup(ctx, { id: API, component: NAME, unit: API, endpoint, healthPath: '/healthcheck' }),
     },
     { on: 'one', resources: (ctx) => (volumeServiceMoves(ctx.cluster) ? runsWithMirror(ctx, VOLUME_SERVICE) : []) },
-    ...WORKERS.map(({ id }) => ({
+    ...WORKERS.map(({ id, startTimeout }) => ({
       on: 'members' as const,
       group: (ctx: ClusterContext) =>
-        moves(ctx, id) ? movingVolumeGroup(ctx) : workerGroup(ctx, { id, component: NAME, unit: id }),
+        moves(ctx, id) ? movingVolumeGroup(ctx) : workerGroup(ctx, { id, component: NAME, unit: id, startTimeout }),
     })),
   ],
   mirrored: (cluster) => (volumeServiceMoves(cluster) ? [movingVolumeService] : []),

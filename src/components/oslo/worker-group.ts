@@ -12,19 +12,21 @@ export interface WorkerGroupOptions {
   /** Component whose hosts it is on; its id unless given. */
   readonly component?: string;
   readonly unit: string;
+  /** Seconds, for a worker that has more to do than to load its modules before it listens. */
+  readonly startTimeout?: number | undefined;
 }
 
 /** Seconds until a worker listens. Where a whole cloud starts on few processors, one needed 155 s to load its modules. */
 const START_TIMEOUT = 300;
 
 export function workerGroup(ctx: ClusterContext, options: WorkerGroupOptions): MemberGroup {
-  const { id, unit } = options;
+  const { id, unit, startTimeout = START_TIMEOUT } = options;
   return {
     id,
     hosts: ctx.members(options.component ?? id).map((host) => host.name),
     kind: 'stateless',
     units: [`unit:${unit}`],
-    startTimeout: START_TIMEOUT,
+    startTimeout,
     read: () => ({ text: `${connectedScript(brokerPorts(ctx), [{ label: unit, unit }])} || :\n`, timeout: 10 }),
     parse: (_host, output) => {
       const detail = output.trim().split(' ').slice(2).join(' ');
