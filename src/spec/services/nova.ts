@@ -142,6 +142,14 @@ export default service({
       },
       why: 'a container may not set up what libvirt confines an instance with',
     },
+    {
+      for: 'twin',
+      in: ['qemu.conf'],
+      // libvirt 11.3 then reads a guest's CPU features with two QMP commands instead of hundreds, which QEMU parses a byte
+      // at a time. The guest gets the same CPU, and QEMU starts with a fiftieth of the reads and writes.
+      set: { capability_filters: ['cpu-unavailable-features'] },
+      why: FEW_PROCESSORS,
+    },
     { for: 'twin', in: ['nova-compute.conf', 'libvirt'], set: { num_pcie_ports: 8 }, why: LITTLE_MEMORY },
   ],
 });
