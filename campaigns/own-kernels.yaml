@@ -13,6 +13,7 @@ vips:
 hosts:
   ctl1: { roles: [control], addresses: { management: 10.10.1.11, data: 10.10.10.11 } }
   db1: { roles: [database], addresses: { management: 10.10.1.14, data: 10.10.10.14 } }
+  db2: { roles: [database], addresses: { management: 10.10.1.16, data: 10.10.10.16 } }
   sto1: { roles: [storage], addresses: { management: 10.10.1.15, data: 10.10.10.15 } }
   cmp1: { roles: [compute, network], addresses: { management: 10.10.1.21, data: 10.10.10.21 } }
   cmp2: { roles: [compute], addresses: { management: 10.10.1.22, data: 10.10.10.22 }, interfaces: { external: eno3 } }
@@ -20,6 +21,6 @@ services:
   glance: { store: nfs, server: "nas.example.org:/images", hosts: [sto1] }
   cinder: { store: lvm, hosts: [sto1] }
   neutron: { backend: ovs, dvr: true, hosts: [ctl1] }
-  # A service is set up on a host that has the database.
-  galera: { hosts: [ctl1, sto1, db1] }
+  # On containers: a twin with its own kernel would spend its one CPU on the queries of the whole cloud.
+  galera: { hosts: [ctl1, db1, db2] }
   horizon: false
