@@ -24,6 +24,7 @@ ATTRIBUTE = "hastack-fence-vote"
 UNCLEAN = "hastack-unclean-"
 CONNECTIONS = "//lrm_resource[@type='remote']"
 OFFLINE_MEMBERS = "/cib[@have-quorum='1']/status/node_state[@crmd='0' or @crmd='offline']"
+FENCED = "/cib/status/node_state[@node_fenced!='0']"
 NO_SUCH_OBJECT = 105
 POLL_SECONDS = 2
 # Allows for one lost SYN.
@@ -68,11 +69,15 @@ class Connection:
     failures: set[tuple[str, str]] = field(default_factory=set)
 
 
-def read_connections() -> dict[str, Connection]:
+def read_status() -> Element:
+    """Pacemaker compresses the whole CIB for each reader, which costs too much to poll while a host is away."""
+    return query("cibadmin", "--query", "--xpath", f"{CONNECTIONS} | {OFFLINE_MEMBERS} | {FENCED}")
+
+
+def connections_in(status: Element) -> dict[str, Connection]:
     connections: dict[str, Connection] = {}
-    found = query("cibadmin", "--query", "--xpath", f"{CONNECTIONS} | {OFFLINE_MEMBERS}")
-    offline = {each.get("uname") for each in found.iter("node_state")}
-    for history in found.iter("lrm_resource"):
+    offline = {each.get("uname") for each in status.iter("node_state") if each.get("crmd") in ("0", "offline")}
+    for history in status.iter("lrm_resource"):
         if history.get("type") != "remote":
             continue
         connection = connections.setdefault(history.attrib["id"], Connection())
@@ -143,8 +148,8 @@ def is_off(settings: Config) -> bool:
     return result.returncode == 2 and "Status: OFF" in result.stdout
 
 
-def fenced_hosts(cib: Element) -> set[str]:
-    return {each.get("uname", "") for each in cib.iter("node_state") if each.get("node_fenced", "0") != "0"}
+def fenced_hosts(status: Element) -> set[str]:
+    return {each.get("uname", "") for each in status.iter("node_state") if each.get("node_fenced", "0") != "0"}
 
 
 def power_off(config: Config, host: str, action: str = "--fence") -> bool:
@@ -171,7 +176,7 @@ def fence(config: Config, host: str) -> bool:
     # If a start fails under the ban, Pacemaker requests a reboot itself, and it merges only requests for the same
     # action. The host stays off either way (pcmk_reboot_action).
     fenced = await_disconnected(host) and (
-        host in fenced_hosts(query("cibadmin", "--query")) or power_off(config, host, "--reboot")
+        host in fenced_hosts(read_status()) or power_off(config, host, "--reboot")
     )
     lift_ban(host)
     return fenced
@@ -180,7 +185,7 @@ def fence(config: Config, host: str) -> bool:
 def await_disconnected(host: str) -> bool:
     for _ in range(BMC_SECONDS // POLL_SECONDS):
         time.sleep(POLL_SECONDS)
-        connection = read_connections().get(host, Connection())
+        connection = connections_in(read_status()).get(host, Connection())
         if connection.holder is None and not connection.pending:
             return True
     log(f"fencing of {host} failed: Pacemaker did not stop its connection")
@@ -210,16 +215,16 @@ class Monitor:
         self.hold_until = -math.inf
 
     def step(self) -> None:
-        connections = {host: each for host, each in read_connections().items() if host in self.config["hosts"]}
+        status = read_status()
+        connections = {host: each for host, each in connections_in(status).items() if host in self.config["hosts"]}
         down = {host for host in self.config["hosts"] if connections.get(host, Connection()).holder is None}
-        if self.is_idle and not down:
-            self.previous, self.received = connections, {}
-            return
-        self.is_idle = False
-        cib = query("cibadmin", "--query")
-        fenced = down & fenced_hosts(cib)
-        # A member that has just started learns of earlier failures from the votes.
-        reported = {host for vote in self.read_votes().values() for host in vote["suspects"]}
+        fenced = down & fenced_hosts(status)
+        reported: set[str] = set()
+        if self.is_idle and down == fenced:
+            self.received = {}
+        else:
+            # A member that has just started learns of earlier failures from the votes.
+            reported = {host for vote in self.read_votes().values() for host in vote["suspects"]}
         failed = {host for host in down if self.has_failed(host, connections.get(host, Connection()))}
         suspects = (self.suspects.keys() | reported | failed) & (down - fenced)
         had_suspects = bool(self.suspects)
@@ -229,10 +234,13 @@ class Monitor:
         healthy = {host for host in suspects & orphaned if self.suspects[host].responds}
         mass = self.is_mass_failure(len((suspects | fenced) - healthy), len(self.config["hosts"]) - len(down - healthy))
         if suspects or had_suspects or reported:
+            self.is_idle = False
             self.vote()
-        self.decide(cib, mass)
-        changed = self.publish_unclean(cib)
-        self.is_idle = not (down or changed or had_suspects)
+        if not self.is_idle:
+            cib = query("cibadmin", "--query")
+            self.decide(cib, mass)
+            changed = self.publish_unclean(cib)
+            self.is_idle = not (suspects or changed or had_suspects)
 
     def has_failed(self, host: str, connection: Connection) -> bool:
         before = self.previous.get(host, Connection())

@@ -3,7 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
-function after(...phases: readonly object[]): { readonly actions: string[]; readonly unclean: string[] } {
+function after(...phases: readonly object[]): {
+  readonly actions: string[];
+  readonly unclean: string[];
+  readonly cibReads: number;
+} {
   const input = JSON.stringify([{ seconds: 4 }, ...phases]);
   const world = join(import.meta.dirname, 'testing/fence_monitor_world.py');
   return JSON.parse(execFileSync('python3', ['-B', world], { input, encoding: 'utf8' })) as ReturnType<typeof after>;
@@ -55,9 +59,18 @@ it.each<[string, readonly object[]]>([
 
 it('backs off from a dead BMC, and shows the host as unclean until it is fenced or back', () => {
   const failing = { ...lost(200, 'cmp1'), deadBmc: ['cmp1'] };
-  expect(after(failing)).toEqual({ actions: Array(4).fill('fence cmp1'), unclean: ['cmp1'] });
+  expect(after(failing)).toMatchObject({ actions: Array(4).fill('fence cmp1'), unclean: ['cmp1'] });
   expect(after(failing, lost(120, 'cmp1')).unclean).toEqual([]);
   expect(after(failing, { seconds: 2 }).unclean).toEqual([]);
+});
+
+it.each([
+  ['fenced', lost(60, 'cmp1')],
+  ['shut down', RETRYING],
+])('stops reading the whole CIB while a host stays %s, and still fences the next one', (_title, away) => {
+  expect(after(away, away).cibReads).toBe(after(away).cibReads);
+  const next = { ...RETRYING, seconds: 16, failed: ['cmp2'], silent: ['cmp1', 'cmp2'] };
+  expect(after(away, next).actions).toEqual([...after(away).actions, 'fence cmp2']);
 });
 
 it('keeps a host with a watchdog disconnected while it is fenced', () => {

@@ -31,6 +31,7 @@ class World:
         self.fenced: list[str] = []
         self.unclean: set[str] = set()
         self.actions: list[str] = []
+        self.cib_reads = 0
 
     def has(self, fault: str, name: str) -> bool:
         return name in self.phase.get(fault, [])
@@ -41,13 +42,17 @@ class World:
         operations = "".join(operation.format(*op) for op in HISTORIES[state])
         return f'<lrm_resource id="{host}" type="remote">{operations}</lrm_resource>'
 
+    def fenced_states(self) -> str:
+        return "".join(f'<node_state uname="{host}" node_fenced="1700000000"/>' for host in self.fenced)
+
     def cib(self) -> str:
+        self.cib_reads += 1
         marks = "".join(f'<nvpair name="hastack-unclean-{host}" value="{host}"/>' for host in self.unclean)
         states = [
             f'<node_state id="{name}" uname="{name}" crmd="{0 if self.has("offline", name) else 1700000000}">'
             f'<transient_attributes>{marks if name == "ctl1" else ""}</transient_attributes></node_state>'
             for name in MEMBERS
-        ] + [f'<node_state uname="{host}" node_fenced="1700000000"/>' for host in self.fenced]
+        ] + [self.fenced_states()]
         resources = "".join(f'<primitive id="{host}"/>' for host in HOSTS)
         return (
             f'<cib have-quorum="{self.phase.get("quorum", 1)}" dc-uuid="ctl1"><configuration><crm_config>'
@@ -61,7 +66,8 @@ class World:
                 return 0, self.cib()
             case ("cibadmin", "--query", *_):
                 offline = "".join(f'<node_state uname="{name}" crmd="0"/>' for name in self.phase.get("offline", []))
-                return 0, f"<xpath-query>{offline}{''.join(map(self.history, HOSTS))}</xpath-query>"
+                histories = "".join(map(self.history, HOSTS))
+                return 0, f"<xpath-query>{offline}{histories}{self.fenced_states()}</xpath-query>"
             case ("cibadmin", change, *_):
                 self.actions.append("ban" if change == "--modify" else "unban")
                 self.fenced += self.phase.get("fencedUnderBan", [])
@@ -118,7 +124,7 @@ def main() -> None:
                     monitors.pop(world.member, None)
                 else:
                     monitors.setdefault(world.member, program["Monitor"]({**config, "host": world.member})).step()
-    json.dump({"actions": world.actions, "unclean": sorted(world.unclean)}, sys.stdout)
+    json.dump({"actions": world.actions, "unclean": sorted(world.unclean), "cibReads": world.cib_reads}, sys.stdout)
 
 
 main()
