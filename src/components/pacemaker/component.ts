@@ -160,6 +160,8 @@ function properties(ctx: ClusterContext): Readonly<Record<string, string>> {
     ...(ctx.members('pacemaker-remote').length > 0 ? { 'cluster-recheck-interval': '60s' } : {}),
     // Busy members would do one thing at a time, and fencing would wait in line. What they do for us costs little.
     'load-threshold': '1000%',
+    // Unlimited by default. Once Pacemaker 3.0.0 has seen a CIB without fence devices, it saves every input as an error.
+    'pe-error-series-max': '4000',
     // Two that have lost each other, and nobody to say who goes on: the one with the mirror is the last to be switched off.
     ...(hasMirror(ctx.cluster) && thirdParty(ctx.cluster) === undefined
       ? { 'priority-fencing-delay': `${fencingDelay(ctx.cluster)}s` }
