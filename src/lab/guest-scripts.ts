@@ -110,7 +110,8 @@ disk.seek(510)
 disk.write(b'\\x55\\xaa')
 P
 export MTOOLS_SKIP_CHECK=1
-mformat -i guest.raw@@1048576 -T "$sectors" -h 255 -s 63 -H 2048 -N 48415354 -v GUEST ::
+# Clusters of 4 KiB: syslinux reads the FAT a sector at a time, and an emulated BIOS spins during each read.
+mformat -i guest.raw@@1048576 -c 8 -T "$sectors" -h 255 -s 63 -H 2048 -N 48415354 -v GUEST ::
 mcopy -m -i guest.raw@@1048576 vmlinuz initrd.gz syslinux.cfg ::
 syslinux --install -t 1048576 guest.raw
 printf '%s\\n' "$version" > version

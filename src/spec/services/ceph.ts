@@ -45,7 +45,7 @@ export default service({
     {
       for: 'twin',
       in: ['ceph.conf', 'client.nova'],
-      // An emulated BIOS keeps a processor busy while it waits for each of 700 reads, and the usual cache reads nothing ahead.
+      // An emulated BIOS keeps a processor busy while it waits for each of 500 reads, and the usual cache reads nothing ahead.
       // Volumes have another user: they are as on servers.
       set: READ_AHEAD,
       why: FEW_PROCESSORS,
