@@ -35,7 +35,17 @@ export interface TwinnedCluster {
 
 export function layTwinProfile(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
   const outside = [layCeph, layNfs, laySwift, layLdap, layAcme, layBackups];
-  const steps = [...outside, layServices, layLinks, layTuned, layTunnels, layConfig, layAccess, layHosts];
+  const steps = [
+    ...outside,
+    layServices,
+    layEvacuations,
+    layLinks,
+    layTuned,
+    layTunnels,
+    layConfig,
+    layAccess,
+    layHosts,
+  ];
   let current: TwinnedCluster = { cluster, differences: [] };
   for (const step of steps) {
     const next = step(current.cluster, settings);
@@ -148,10 +158,24 @@ const SLOW_TIMERS = [
 ] as const;
 
 /** Three controllers with Pacemaker and Nova use most of two slow cores when idle, and a twin that stalls is fenced. */
+function isCpuBound(cluster: Cluster): boolean {
+  return hostsWithRole(cluster, 'control').length >= 3 && 'pacemaker' in cluster.services && 'nova' in cluster.services;
+}
+
+/** More evacuations at once would only take CPU time from the guest with the highest priority. */
+function layEvacuations(cluster: Cluster): TwinnedCluster {
+  const options = cluster.services['instance-ha'];
+  if (options === undefined || 'atOnce' in options || !isCpuBound(cluster)) return { cluster, differences: [] };
+  const atOnce = 2;
+  return {
+    cluster: { ...cluster, services: { ...cluster.services, 'instance-ha': { ...options, atOnce } } },
+    differences: [difference('services.instance-ha.atOnce', { real: undefined, twin: atOnce }, FEW_PROCESSORS)],
+  };
+}
+
 function laySlowTimers(laid: TwinnedCluster): TwinnedCluster {
   const { services } = laid.cluster;
-  const controllers = hostsWithRole(laid.cluster, 'control');
-  if (controllers.length < 3 || !('pacemaker' in services && 'nova' in services)) return laid;
+  if (!isCpuBound(laid.cluster)) return laid;
   return SLOW_TIMERS.filter(([service]) => service in services)
     .map(([, file, section, option, value]) => ({ file, section, option, value, reason: FEW_PROCESSORS }))
     .reduce<TwinnedCluster>(setOption, laid);

@@ -171,6 +171,12 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     expect(timers(SPEC.replace('instance-ha: { fencing: watchdog }', ''))).toContain('default-server inter 2500ms');
   });
 
+  it('evacuates two instances at once on twins, unless the spec names a number', () => {
+    const options = (spec: string) => layTwinProfile(clusterOf(spec), {}).cluster.services['instance-ha'];
+    expect(options(SPEC)).toMatchObject({ fencing: 'watchdog', atOnce: 2 });
+    expect(options(SPEC.replace('fencing: watchdog', '$&, atOnce: 7'))).toMatchObject({ atOnce: 7 });
+  });
+
   it('stops sbd only where the spec no longer asks for it', () => {
     const ids = (spec: string): readonly string[] => deployment(clusterOf(spec)).onSrv1.map(({ id }) => id);
     expect(ids(SPEC)).not.toContain('run:no-sbd');
