@@ -210,6 +210,7 @@ class Monitor:
         self.previous: dict[str, Connection] = {}
         # By member: its last vote and when that arrived. Clocks of different hosts are never compared.
         self.received: dict[str, tuple[str, float]] = {}
+        self.published: set[str] = set()
         self.is_idle = False
         self.mass_since = math.inf
         self.hold_until = -math.inf
@@ -313,9 +314,11 @@ class Monitor:
         pairs = cib.iterfind(f"status/node_state[@uname='{self.config['host']}']/transient_attributes//nvpair")
         shown = {each.attrib["value"] for each in pairs if each.attrib["name"].startswith(UNCLEAN)}
         unclean = {host for host, suspect in self.suspects.items() if suspect.unclean}
-        for host in shown ^ unclean:
+        # An update reaches the CIB with a delay, so one that is not shown yet needs deleting too.
+        for host in (shown ^ unclean) | (self.published - unclean):
             change = ("--update", host) if host in unclean else ("--delete",)
             run("attrd_updater", "--name", UNCLEAN + host, *change).check_returncode()
+        self.published = unclean
         return shown != unclean
 
     def attempt(self, host: str, suspect: Suspect, voters: list[str], mass: bool) -> None:

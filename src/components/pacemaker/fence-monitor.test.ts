@@ -64,6 +64,11 @@ it('backs off from a dead BMC, and shows the host as unclean until it is fenced 
   expect(after(failing, { seconds: 2 }).unclean).toEqual([]);
 });
 
+it('does not leave a fenced host unclean when attributes reach the CIB late', () => {
+  const result = after({ ...lost(30, 'cmp1'), cibLags: true }, lost(10, 'cmp1'));
+  expect(result).toMatchObject({ actions: ['fence cmp1'], unclean: [] });
+});
+
 it.each([
   ['fenced', lost(60, 'cmp1')],
   ['shut down', RETRYING],

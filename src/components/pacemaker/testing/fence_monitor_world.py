@@ -30,6 +30,7 @@ class World:
         self.votes: dict[str, str] = {}
         self.fenced: list[str] = []
         self.unclean: set[str] = set()
+        self.unclean_in_cib: set[str] = set()
         self.actions: list[str] = []
         self.cib_reads = 0
 
@@ -47,7 +48,9 @@ class World:
 
     def cib(self) -> str:
         self.cib_reads += 1
-        marks = "".join(f'<nvpair name="hastack-unclean-{host}" value="{host}"/>' for host in self.unclean)
+        if not self.phase.get("cibLags"):
+            self.unclean_in_cib = set(self.unclean)
+        marks = "".join(f'<nvpair name="hastack-unclean-{host}" value="{host}"/>' for host in self.unclean_in_cib)
         states = [
             f'<node_state id="{name}" uname="{name}" crmd="{0 if self.has("offline", name) else 1700000000}">'
             f'<transient_attributes>{marks if name == "ctl1" else ""}</transient_attributes></node_state>'
@@ -82,7 +85,7 @@ class World:
             case ("attrd_updater", "--name", _, "--update", host):
                 self.unclean.add(host)
             case ("attrd_updater", "--name", name, "--delete"):
-                self.unclean.remove(name.removeprefix("hastack-unclean-"))
+                self.unclean.discard(name.removeprefix("hastack-unclean-"))
             case ("fence_redfish",):
                 return (2, "Status: OFF") if self.has("off", stdin) else (2, "Failed: bad arguments")
             case ("stonith_admin", "--fence" | "--reboot" as action, host):
