@@ -24,6 +24,14 @@ function setUp(probe: (signal: AbortSignal, asked: number) => Promise<Probed<str
 }
 
 describe('waitUntil', () => {
+  it('sees what becomes ready shortly before the deadline, however long the period has grown', async () => {
+    const { clock, asked, start } = setUp(() => (clock.monotonic() >= 940 ? ready('synced') : notYet('joining')));
+    const waiting = start({ periodMs: (waitedMs) => Math.max(50, waitedMs) });
+    await clock.runAll();
+    await expect(waiting).resolves.toBe('synced');
+    expect(asked).toEqual([0, 50, 100, 200, 400, 700, 850, 925, 975]);
+  });
+
   it('asks at once, then every period, and gives the value', async () => {
     const { clock, asked, start } = setUp((_signal, count) => (count === 4 ? ready('synced') : notYet('joining')));
     const waiting = start();

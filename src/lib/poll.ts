@@ -70,7 +70,10 @@ async function probing<T>(wait: Wait<T>, signal: AbortSignal, progress: Progress
     if (probed.ready) return probed.value;
     progress.detail = probed.detail;
     if (probed.getsOn) progress.since = wait.clock.monotonic();
-    const period = typeof periodMs === 'number' ? periodMs : periodMs(started - began);
+    // A growing period shrinks again before the deadline, or what became ready just in time would be missed.
+    const halfway = (progress.since + wait.deadlineMs - started) / 2;
+    const period =
+      typeof periodMs === 'number' ? periodMs : Math.min(periodMs(started - began), Math.max(periodMs(0), halfway));
     const left = period - (wait.clock.monotonic() - started);
     // oxlint-disable-next-line no-await-in-loop
     await wait.clock.sleep(Math.max(0, left), signal);
