@@ -54,7 +54,7 @@ try:
 except rados.Error as error:
     code, reason = 1, error
 if code != 0:
-    sys.exit(f"the monitors do not answer: {reason or code}")
+    sys.exit(f"cannot query the monitors: {reason or code}")
 checks = json.loads(answer).get("checks", {})
 bad = [f"{code}: {checks[code]['summary']['message']}" for code in SERIOUS if code in checks]
 print("; ".join(bad) or "no serious warning")

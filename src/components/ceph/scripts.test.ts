@@ -126,7 +126,7 @@ ${script}`,
   });
 
   it.each(['raise Error("timed out")', 'return -110, b"", "timed out"'])('fails without an answer: %s', (outcome) => {
-    expect(withRados(outcome)).toEqual({ code: 1, said: 'the monitors do not answer: timed out\n' });
+    expect(withRados(outcome)).toEqual({ code: 1, said: 'cannot query the monitors: timed out\n' });
   });
 });
 
