@@ -15,6 +15,7 @@ import type { Resource } from '../../model/resource.ts';
 import { SELF_FENCE_SECONDS, usesSelfFencing } from '../../model/self-fencing.ts';
 import { sha256Hex } from '../../lib/hash.ts';
 import { sh } from '../../remote/shell.ts';
+import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { runOnce } from '../../resources/run.ts';
@@ -93,9 +94,22 @@ function files(ctx: HostContext): readonly Resource[] {
     file({ path: COROSYNC_CONF, content: corosyncConf(ctx) }),
     file({ path: agentPath('everywhere'), content: UNIT_AGENT, mode: '0755' }),
     ...(hasMirror(ctx.cluster) ? [file({ path: agentPath('moving'), content: UNIT_AGENT, mode: '0755' })] : []),
+    ipcBuffer(ctx),
     ...lateJoin(ctx),
     ...passwordScripts(ctx),
   ];
+}
+
+/**
+ * Pacemaker compresses each message above 128 KiB, and three controllers have a CIB of 200. A new DC reads it once for each
+ * recorded operation before it fences anything. Takes effect when Pacemaker next starts; /etc/default/pacemaker wins.
+ */
+function ipcBuffer(ctx: HostContext): Resource {
+  return configFile(ctx, {
+    path: '/etc/systemd/system/pacemaker.service.d/hastack-ipc.conf',
+    format: 'systemd',
+    tree: { Service: { Environment: 'PCMK_ipc_buffer=1048576' } },
+  });
 }
 
 function daemons({ cluster }: HostContext): readonly Resource[] {
