@@ -47,6 +47,15 @@ describe('Pacemaker', () => {
     expect(unitsOf('cmp1').get('nova-compute')).toBe(true);
   });
 
+  it('enlarges the IPC buffer without restarting Pacemaker, which would stop every service', () => {
+    const resources = steps.flatMap((step) => (step.on === 'each' ? (step.resources.get('ctl1') ?? []) : []));
+    const desired = (end: string): unknown => resources.find(({ id }) => id.endsWith(end))?.desired;
+    expect((desired('pacemaker.service.d/hastack-ipc.conf') as FileDesired).content).toContain(
+      'PCMK_ipc_buffer=1048576',
+    );
+    expect(desired('unit:pacemaker')).toMatchObject({ onChange: 'nothing' });
+  });
+
   it('hears its members on two networks', async () => {
     const files = steps
       .flatMap((step) => (step.on === 'each' ? (step.resources.get('ctl1') ?? []) : []))
