@@ -50,9 +50,7 @@ describe('Pacemaker', () => {
   it('enlarges the IPC buffer without restarting Pacemaker, which would stop every service', () => {
     const resources = steps.flatMap((step) => (step.on === 'each' ? (step.resources.get('ctl1') ?? []) : []));
     const desired = (end: string): unknown => resources.find(({ id }) => id.endsWith(end))?.desired;
-    expect((desired('pacemaker.service.d/hastack-ipc.conf') as FileDesired).content).toContain(
-      'PCMK_ipc_buffer=1048576',
-    );
+    expect(JSON.stringify(desired('pacemaker.service.d/hastack-ipc.conf'))).toContain('PCMK_ipc_buffer=1048576');
     expect(desired('unit:pacemaker')).toMatchObject({ onChange: 'nothing' });
   });
 
