@@ -24,16 +24,23 @@ export function mergeHaproxyOverrides(
     const [keyword = '', name] = title.trim().split(/\s+/);
     const matches = (section: HaproxySection): boolean => section.keyword === keyword && section.name === name;
     if (!merged.some(matches)) merged.push({ keyword, ...(name === undefined ? {} : { name }), lines: [] });
+    const replaced = replacements(title, changes, parseHaproxyWords);
     merged = merged.map((section) =>
       matches(section)
-        ? {
-            ...section,
-            lines: mergeLines(section.lines, replacements(title, changes, parseHaproxyWords), (words) => words),
-          }
+        ? { ...section, lines: serverDefaultsFirst(mergeLines(section.lines, replaced, (words) => words)) }
         : section,
     );
   }
   return merged;
+}
+
+/** HAProxy applies `default-server` only to the servers below it. */
+function serverDefaultsFirst(lines: readonly Words[]): readonly Words[] {
+  const first = lines.findIndex(([keyword]) => keyword === 'server');
+  if (first < 0) return lines;
+  const rest = lines.slice(first);
+  const isDefault = ([keyword]: Words): boolean => keyword === 'default-server';
+  return [...lines.slice(0, first), ...rest.filter(isDefault), ...rest.filter((line) => !isDefault(line))];
 }
 
 export function mergeKeepalivedOverrides(

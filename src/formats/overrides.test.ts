@@ -105,6 +105,11 @@ describe('mergeHaproxyOverrides', () => {
     ]);
   });
 
+  it('writes default-server above the servers, to which it would not apply otherwise', () => {
+    const merged = mergeHaproxyOverrides(sections, { 'backend keystone': { 'default-server': 'inter 500ms' } });
+    expect(merged.at(-1)?.lines.map(([keyword]) => keyword)).toEqual(['default-server', 'server', 'server']);
+  });
+
   it.each([
     ['a # comment', /starts a comment/],
     ['"open', /never closed/],
