@@ -19,6 +19,7 @@ import { rabbitmqBackup } from './backup.ts';
 import {
   ADMIN_SECRET,
   AMQPS_PORT,
+  CLI_PORTS,
   DISTRIBUTION_PORT,
   METRICS_PORT,
   STREAM_REPLICATION,
@@ -66,6 +67,7 @@ export default component({
     { port: AMQPS_PORT, protocol: 'tcp', use: 'internal', from: 'members' },
     { port: 4369, protocol: 'tcp', use: 'internal', from: 'members' },
     { port: DISTRIBUTION_PORT, protocol: 'tcp', use: 'internal', from: 'members' },
+    { port: CLI_PORTS.first, through: CLI_PORTS.last, protocol: 'tcp', use: 'internal', from: 'members' },
     // Copies of streams; encrypted like the members' other talk. Without it a stream is on one member only.
     {
       port: STREAM_REPLICATION.first,

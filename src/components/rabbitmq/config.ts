@@ -7,6 +7,8 @@ import type { HostContext } from '../../model/component.ts';
 export const AMQPS_PORT = 5671;
 export const MANAGEMENT_PORT = 15_672;
 export const DISTRIBUTION_PORT = 25_672;
+/** rabbitmqctl listens on one of these. The other nodes send their part of a listing there, so it hangs if they cannot. */
+export const CLI_PORTS = { first: 35_672, last: 35_682 } as const;
 /** RabbitMQ's default range, of which each copy of a stream takes one. */
 export const STREAM_REPLICATION = { first: 6000, last: 6500 } as const;
 /** Of its plugin rabbitmq_prometheus. */
