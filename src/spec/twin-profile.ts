@@ -148,7 +148,32 @@ function layConfig(cluster: Cluster): TwinnedCluster {
         : setOption(current, { ...change, file, reason: why }),
     { cluster, differences: [] },
   );
-  return layLabConfig(laySlowTimers(laid));
+  return layLabConfig(laySlowTimers(layRareChecks(laid)));
+}
+
+/** HAProxy backends by service. No drill times their failover, as drills do for Keystone, Horizon and the object store. */
+const UNTIMED_BACKENDS = {
+  glance: ['glance'],
+  cinder: ['cinder'],
+  heat: ['heat', 'heat-cfn'],
+  neutron: ['neutron'],
+  placement: ['placement'],
+  nova: ['nova-api', 'nova-api-metadata'],
+} as const;
+
+/** Every controller checks every other one. That CPU time is missing when one of them boots. */
+function layRareChecks(laid: TwinnedCluster): TwinnedCluster {
+  const { cluster } = laid;
+  if (!hasThreeNovaControllers(cluster) || isCpuBound(cluster)) return laid;
+  const change = { file: 'haproxy.cfg', option: 'default-server', value: 'inter 8s', reason: FEW_PROCESSORS };
+  return Object.entries(UNTIMED_BACKENDS)
+    .flatMap(([service, backends]) => (service in cluster.services ? backends : []))
+    .map((backend) => ({ ...change, section: `backend ${backend}` }))
+    .reduce<TwinnedCluster>(setOption, laid);
+}
+
+function hasThreeNovaControllers(cluster: Cluster): boolean {
+  return hostsWithRole(cluster, 'control').length >= 3 && 'nova' in cluster.services;
 }
 
 const SLOW_TIMERS = [
@@ -159,7 +184,7 @@ const SLOW_TIMERS = [
 
 /** Three controllers with Pacemaker and Nova use most of two slow cores when idle, and a twin that stalls is fenced. */
 function isCpuBound(cluster: Cluster): boolean {
-  return hostsWithRole(cluster, 'control').length >= 3 && 'pacemaker' in cluster.services && 'nova' in cluster.services;
+  return hasThreeNovaControllers(cluster) && 'pacemaker' in cluster.services;
 }
 
 /** More evacuations at once would only take CPU time from the guest with the highest priority. */

@@ -171,6 +171,25 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     expect(timers(SPEC.replace('instance-ha: { fencing: watchdog }', ''))).toContain('default-server inter 2500ms');
   });
 
+  it('checks the APIs that no drill times less often on twins without Pacemaker', () => {
+    const real = clusterOf(SPEC.replace('instance-ha: { fencing: watchdog }', ''));
+    const slowed = (cluster: Cluster) =>
+      deployment(cluster)
+        .text('haproxy.cfg')
+        .split(/^backend /m)
+        .filter((backend) => /default-server inter 8s\n\s+server /.test(backend))
+        .map((backend) => backend.split('\n')[0]);
+    expect(slowed(layTwinProfile(real, {}).cluster).toSorted()).toEqual([
+      'cinder',
+      'glance',
+      'neutron',
+      'nova-api',
+      'nova-api-metadata',
+      'placement',
+    ]);
+    expect(slowed(real)).toEqual([]);
+  });
+
   it('evacuates two instances at once on twins, unless the spec names a number', () => {
     const options = (spec: string) => layTwinProfile(clusterOf(spec), {}).cluster.services['instance-ha'];
     expect(options(SPEC)).toMatchObject({ fencing: 'watchdog', atOnce: 2 });
