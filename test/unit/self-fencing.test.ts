@@ -178,7 +178,7 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
         .text('haproxy.cfg')
         .split(/^backend /m)
         .filter((backend) => /default-server inter 8s\n\s+server /.test(backend))
-        .map((backend) => backend.split('\n')[0]);
+        .map((backend) => backend.slice(0, backend.indexOf('\n')));
     expect(slowed(layTwinProfile(real, {}).cluster).toSorted()).toEqual([
       'cinder',
       'glance',
