@@ -10,6 +10,8 @@ import type { VerifyStep } from '../step.ts';
 /** Emulated processors boot slowly, and several instances share them. */
 const BOOT_SECONDS = 240;
 const COMMAND_SECONDS = 20;
+/** A distributed router does SNAT on a network host, which may be configured later than the host of the floating IP. */
+const SNAT_SECONDS = 180;
 
 export const BOOT_ID = 'cat /proc/sys/kernel/random/boot_id';
 
@@ -75,11 +77,17 @@ export const outwardStep: VerifyStep = {
   name: 'out-through-snat',
   services: ['nova', 'neutron'],
   after: ['between-instances'],
-  deadlineSeconds: 60,
+  deadlineSeconds: SNAT_SECONDS + 30,
   act: async (bench, signal) => {
     const gateway = bench.made.externalGateway;
     if (gateway === undefined) return notHere('the external network has no gateway to ping');
-    await onInstance(bench, { index: 1, text: sh`ping -c 3 -W 5 ${gateway}` }, signal);
+    await awaitState(bench, {
+      what: `${instance(bench, 1).name} to ping ${gateway} through SNAT`,
+      seconds: SNAT_SECONDS,
+      signal,
+      look: async () => runOn(bench, { index: 1, text: sh`ping -c 3 -W 5 ${gateway}` }, signal),
+      until: (result) => result.code === 0 || said(result),
+    });
     return `an instance without a floating address pings ${gateway}`;
   },
 };
