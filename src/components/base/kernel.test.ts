@@ -1,9 +1,11 @@
 // Kernel settings that follow from what runs on a host.
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import { cloudCluster } from '../../../test/support/sample-cluster.ts';
 import { hostContext } from '../../phases/context.ts';
 import { clusterComponents } from '../../phases/desired.ts';
+import { checkSpec, requireCluster } from '../../spec/check.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { kernelSettings } from './kernel.ts';
 
@@ -19,4 +21,20 @@ it('keeps ports of services from outgoing connections, where they run', () => {
   // Where QEMU waits for an instance that moves.
   expect(reservedOn('compute')).toContain('49152-49215');
   expect(reservedOn('control')).not.toContain('49152');
+});
+
+it.each([
+  ['backend: ovs, dvr: true', ['cmp1', 'cmp2']],
+  ['backend: ovs', []],
+  ['dvr: true', []],
+])('with neutron: { %s }, new namespaces send no ICMP redirects on %j', (neutron, expected) => {
+  const text = readFileSync('campaigns/own-kernels.yaml', 'utf8').replace('backend: ovs, dvr: true', neutron);
+  const cluster = requireCluster(checkSpec(text, 'cluster.yaml'));
+  const deployed = clusterComponents(cluster, COMPONENTS);
+  const input = { cluster, deployed, identity: fakeIdentity(cluster, deployed) };
+  const withoutRedirects = cluster.hosts.filter((host) => {
+    const settings = JSON.stringify(kernelSettings(hostContext(input, host)));
+    return ['all', 'default'].every((scope) => settings.includes(`net.ipv4.conf.${scope}.send_redirects = 0`));
+  });
+  expect(withoutRedirects.map(({ name }) => name)).toEqual(expected);
 });

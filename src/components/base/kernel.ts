@@ -5,6 +5,7 @@ import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { sysctl } from '../../resources/sysctl.ts';
 import { unit } from '../../resources/unit.ts';
+import { distributed, withAgents } from '../shared/networks.ts';
 
 export function kernelSettings(ctx: HostContext): readonly Resource[] {
   const overrides = ctx.overrides('sysctl.conf')[''] ?? {};
@@ -29,6 +30,7 @@ export function kernelSettings(ctx: HostContext): readonly Resource[] {
     // Databases and message brokers must not be swapped out under page-cache pressure.
     'vm.swappiness': '1',
     ...reservedPorts(ctx),
+    ...routerRedirects(ctx),
   };
   for (const [key, value] of Object.entries(overrides)) {
     if (value === null) delete values[key];
@@ -53,6 +55,17 @@ function reservedPorts(ctx: HostContext): Readonly<Record<string, string>> {
     )
     .map(({ port, through = port }) => (port === through ? String(port) : `${port}-${through}`));
   return ranges.length === 0 ? {} : { 'net.ipv4.ip_local_reserved_ports': [...new Set(ranges)].join(',') };
+}
+
+/**
+ * Neutron turns ICMP redirects off in a distributed router only after it routes to the SNAT host. An instance that boots
+ * in between is redirected past the metadata proxy for five minutes. New namespaces inherit these two values, and the
+ * kernel sends redirects if either is set: ip-sysctl.rst; admin-guide/sysctl/net.rst, devconf_inherit_init_net.
+ */
+function routerRedirects({ cluster, host }: HostContext): Readonly<Record<string, string>> {
+  const routes = host.roles.some((role) => role === 'network' || role === 'compute');
+  if (!routes || !withAgents(cluster) || !distributed(cluster)) return {};
+  return { 'net.ipv4.conf.all.send_redirects': '0', 'net.ipv4.conf.default.send_redirects': '0' };
 }
 
 export function limits(ctx: HostContext): Resource {
