@@ -117,6 +117,10 @@ it("keeps Keystone's last cache in use on a busy survivor", () => {
   expect(fileOf('srv1', '/etc/systemd/system/memcached.service.d/hastack-priority.conf')).toContain('Nice=-10');
 });
 
+it("keeps Pacemaker's daemons responsive, so that a busy server is not fenced", () => {
+  expect(fileOf('srv1', '/etc/systemd/system/pacemaker.service.d/hastack-priority.conf')).toContain('Nice=-10');
+});
+
 it('checks HAProxy at its priority, so that a busy server keeps its VIPs', () => {
   expect(fileOf('srv1', '/etc/keepalived/keepalived.conf')).toContain(
     'script "/usr/bin/nice -n -10 /usr/lib/hastack/check-haproxy"',
