@@ -1,6 +1,6 @@
 // npm run layouts [NAME...] [-- --anew | --page | --keep]: rehearses every layout once, each with the failure that its
 // shape is about, and writes docs/reference/layouts.md. Takes hours; goes on after any interruption: without a name those
-// are rehearsed that have not passed yet. `--anew` forgets what has passed; a NAME is rehearsed whatever it did before;
+// are rehearsed that have not passed on this code. `--anew` forgets what has passed; a NAME is rehearsed in any case;
 // `--page` only writes the page again; `--keep` leaves the twins up, until the next run.
 // Results are in campaigns/layouts, events and twins in .hastack/layouts. Exit 1 when a layout failed.
 // Runs `./hastack rehearse --json`, which needs root; HASTACK names another program (tests use that).
@@ -11,6 +11,7 @@ import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { machine, versions } from '../bench/lib/machine.mjs';
+import { fingerprint } from './layouts/fingerprint.mjs';
 import { LAYOUTS, specText } from './layouts/layouts.mjs';
 import { pageText } from './layouts/page.mjs';
 import { resultOf } from './layouts/result.mjs';
@@ -47,7 +48,7 @@ async function main() {
   mkdirSync(WORK, { recursive: true });
   if (values.anew) for (const layout of LAYOUTS) rmSync(resultFile(layout), { force: true });
   const named = LAYOUTS.filter(({ name }) => positionals.includes(name));
-  const wanted = named.length > 0 ? named : LAYOUTS.filter((layout) => resultOn(layout)?.ok !== true);
+  const wanted = named.length > 0 ? named : LAYOUTS.filter((layout) => !hasPassed(layout));
   removeLeftTwins();
   for (const layout of wanted) {
     const result = await rehearse(layout, values.keep);
@@ -57,10 +58,14 @@ async function main() {
     console.log(`${layout.name}: ${result.ok ? 'passed' : `failed: ${result.failure ?? 'it ended without a result'}`}`);
   }
   writePage();
-  const passed = LAYOUTS.filter((layout) => resultOn(layout)?.ok === true);
-  const earlier = passed.filter((layout) => !wanted.includes(layout));
-  console.log(`${passed.length} of ${LAYOUTS.length} layouts passed, ${earlier.length} of them earlier: ${PAGE}`);
+  const passed = LAYOUTS.filter(hasPassed);
+  console.log(`${passed.length} of ${LAYOUTS.length} layouts have passed on this code: ${PAGE}`);
   return wanted.every((layout) => passed.includes(layout)) ? 0 : 1;
+}
+
+function hasPassed(layout) {
+  const result = resultOn(layout);
+  return result?.ok === true && result.fingerprint === fingerprint(layout);
 }
 
 /** undefined: there is none, or it was cut short by a kill. */
@@ -93,7 +98,7 @@ function removeLeftTwins() {
 
 /** undefined: somebody stopped it. */
 async function rehearse(layout, keep) {
-  const startedAt = new Date().toISOString();
+  const start = { startedAt: new Date().toISOString(), fingerprint: fingerprint(layout) };
   writeFileSync(specFile(layout), specText(layout, program));
   const log = join(WORK, `${layout.name}.jsonl`);
   writeFileSync(log, '');
@@ -124,7 +129,7 @@ async function rehearse(layout, keep) {
   const code = await ended;
   process.off('SIGTERM', forward).off('SIGINT', wait);
   if (code === null || code === INTERRUPTED) return undefined;
-  return { startedAt, ...resultOf(events, reportOf(events)), machine: machine(), hastack: versions() };
+  return { ...start, ...resultOf(events, reportOf(events)), machine: machine(), hastack: versions() };
 }
 
 function stepText({ name: layout }, { name, ok, seconds, detail = '' }) {

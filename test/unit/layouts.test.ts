@@ -1,6 +1,6 @@
 // The rehearsal of every layout, with a program that answers like `hastack rehearse --json`.
 import { execFile } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
@@ -32,6 +32,8 @@ beforeEach(() => {
   cpSync(join(REPOSITORY, 'examples'), join(root, 'examples'), { recursive: true });
   cpSync(join(REPOSITORY, 'campaigns/own-kernels.yaml'), join(root, 'campaigns/own-kernels.yaml'));
   writeFileSync(join(root, 'report.json'), JSON.stringify(REPORT));
+  mkdirSync(join(root, 'src/lab'), { recursive: true });
+  for (const path of ['package-lock.json', 'src/lab/up.ts', 'src/lab/up.test.ts']) writeFileSync(join(root, path), '');
 });
 
 /** Every call is noted; `fail` and `kill` say what becomes of the rehearsal of a layout. */
@@ -145,6 +147,19 @@ describe('npm run layouts', () => {
     expect(rehearsed()).toEqual(['ceph']);
     await layouts('--anew');
     expect(rehearsed()).toHaveLength(12);
+  });
+
+  it.each([
+    ['src/lab/up.ts', 11],
+    ['examples/ceph.yaml', 1],
+    ['src/lab/up.test.ts', 0],
+  ])('after a change to %s, repeats %d layouts that had passed', { timeout: 120_000 }, async (path, count) => {
+    answer();
+    await layouts();
+    rmSync(join(root, 'calls'));
+    writeFileSync(join(root, path), `${read(path)}\n`);
+    expect((await layouts()).out).toContain('11 of 11 layouts have passed on this code');
+    expect(rehearsed()).toHaveLength(count);
   });
 
   it('fails when a layout fails, and names those that there are', async () => {
