@@ -8,11 +8,10 @@ import type { MemberGroup } from '../model/member-group.ts';
 import type { Resource } from '../model/resource.ts';
 import { seconds } from '../model/seconds.ts';
 import { memcachedMiB } from '../model/host-memory.ts';
-import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
 import { CACHE_TIMEOUT } from './oslo/sections.ts';
-import { beforeOtherWork, hasMirror } from './shared/mirror.ts';
+import { priorityDropIn } from './shared/mirror.ts';
 import { timer } from './shared/timers.ts';
 
 const PORT = 11211;
@@ -89,17 +88,8 @@ function memcachedResources(ctx: HostContext): readonly Resource[] {
 `,
       notifies: ['unit:memcached'],
     }),
-    ...(hasMirror(ctx.cluster) ? [priority(ctx)] : []),
+    // It must reply within the clients' socket timeout while the survivor of a pair starts every stateful service.
+    ...priorityDropIn(ctx, 'memcached', ['unit:memcached']),
     unit('memcached', { group: 'memcached' }),
   ];
-}
-
-/** It must reply within the clients' socket timeout while the survivor of a pair starts every stateful service. */
-function priority(ctx: HostContext): Resource {
-  return configFile(ctx, {
-    path: '/etc/systemd/system/memcached.service.d/hastack-priority.conf',
-    format: 'systemd',
-    tree: { Service: beforeOtherWork(ctx.cluster) },
-    notifies: ['unit:memcached'],
-  });
 }

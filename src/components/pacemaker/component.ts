@@ -20,7 +20,7 @@ import { file } from '../../resources/file.ts';
 import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
-import { beforeOtherWork, hasMirror, mirroredUnits } from '../shared/mirror.ts';
+import { hasMirror, mirroredUnits, priorityDropIn } from '../shared/mirror.ts';
 import { addressesFirst, mirrorMarkup, unitMarkup } from '../shared/mirror-cib.ts';
 import { witnessOf } from '../shared/witness.ts';
 import { hostLeaves, hostReturns } from './absence.ts';
@@ -95,7 +95,8 @@ function files(ctx: HostContext): readonly Resource[] {
     file({ path: agentPath('everywhere'), content: UNIT_AGENT, mode: '0755' }),
     ...(hasMirror(ctx.cluster) ? [file({ path: agentPath('moving'), content: UNIT_AGENT, mode: '0755' })] : []),
     ipcBuffer(ctx),
-    ...(hasMirror(ctx.cluster) ? [priority(ctx)] : []),
+    // pacemakerd kills a subdaemon that is slow to answer it, and the peer then fences the host. Resource agents stay at nice 0.
+    ...priorityDropIn(ctx, 'pacemaker'),
     ...lateJoin(ctx),
     ...passwordScripts(ctx),
   ];
@@ -110,18 +111,6 @@ function ipcBuffer(ctx: HostContext): Resource {
     path: '/etc/systemd/system/pacemaker.service.d/hastack-ipc.conf',
     format: 'systemd',
     tree: { Service: { Environment: 'PCMK_ipc_buffer=1048576' } },
-  });
-}
-
-/**
- * pacemakerd kills a subdaemon that is slow to answer it, and the peer then fences the host. Takes effect when Pacemaker
- * next starts. It runs resource agents at nice 0.
- */
-function priority(ctx: HostContext): Resource {
-  return configFile(ctx, {
-    path: '/etc/systemd/system/pacemaker.service.d/hastack-priority.conf',
-    format: 'systemd',
-    tree: { Service: beforeOtherWork(ctx.cluster) },
   });
 }
 

@@ -174,6 +174,13 @@ export function beforeOtherWork(cluster: Pick<Cluster, 'services'>): Readonly<Re
   return hasMirror(cluster) ? { Nice: '-10' } : {};
 }
 
+/** Gives that priority to a unit, from when it next starts. */
+export function priorityDropIn(ctx: HostContext, name: string, notifies: readonly string[] = []): readonly Resource[] {
+  if (!hasMirror(ctx.cluster)) return [];
+  const path = `/etc/systemd/system/${name}.service.d/hastack-priority.conf`;
+  return [configFile(ctx, { path, format: 'systemd', tree: { Service: beforeOtherWork(ctx.cluster) }, notifies })];
+}
+
 /**
  * The same for RabbitMQ and Keystone: after the database, but before their clients, whose retries slow RabbitMQ's start.
  * They rank equally, or that start takes the CPU from logins.
