@@ -106,6 +106,7 @@ function runOf(drills: readonly Drill[], changes: Partial<DrillRun> = {}): { run
       powerOn: async () => undefined,
     },
     health: async () => ({ healthy: true, problems: [] }),
+    areServicesUp: async () => true,
     rules: new Map([['keystone', rule(4)]]),
     vipAddress: '10.10.1.10',
     vipHosts: ['ctl1', 'ctl2', 'ctl3'],

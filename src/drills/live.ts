@@ -124,7 +124,7 @@ async function healAndWait({ run, drill, fault, mark, context, host }: Acting) {
   const healedMs = clock.monotonic();
   let health: HealthState = { healthy: false, problems: [] };
   const limitMs = drill.healWithinSeconds * 1000;
-  if (isShortOfCpu(run)) await awaitBoot(context.hosts, fault.hosts ?? [host], { clock, signal, deadlineMs: limitMs });
+  if (isShortOfCpu(run)) await awaitBoot(run, context.hosts, { names: fault.hosts ?? [host], deadlineMs: limitMs });
   const deadlineMs = limitMs - (clock.monotonic() - healedMs);
   const healthy = await until({ clock, periodMs: healthPeriodMs(run), deadlineMs, signal }, async () => {
     health = await run.health(signal);

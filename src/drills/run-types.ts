@@ -32,6 +32,8 @@ export interface DrillRun {
   };
   readonly faultActions: FaultActions;
   readonly health: (signal?: AbortSignal) => Promise<HealthState>;
+  /** A cheap subset of `health`, on these hosts only. */
+  readonly areServicesUp: (hosts: readonly string[], signal?: AbortSignal) => Promise<boolean>;
   /** From the components, as `simulate` has them. */
   readonly rules: FailureRules;
   /** The VIP that the probes go through. */

@@ -18,17 +18,20 @@ it.each([
 });
 
 it.each([
-  [['running'], 0],
-  [['unreachable', 'initializing', 'starting', 'degraded'], 15_000],
-  [[], 60_000],
-])('waits for a boot that reports %j, until the deadline at most', async (states: string[], waited) => {
+  [['running'], 0, 0],
+  [['unreachable', 'initializing', 'starting', 'degraded'], 0, 15_000],
+  [['starting'], 0, 60_000],
+  [['starting', 'running'], 40_000, 40_000],
+  [['running'], Infinity, 60_000],
+])('waits for a boot that reports %j and has its services up at %d ms', async (states: string[], upAt, waited) => {
   let now = 0;
   const clock = { ...systemClock, monotonic: () => now, sleep: async (ms: number) => void (now += ms) };
   const run = async () => {
-    const stdout = states.shift() ?? 'starting';
+    const stdout = states.length > 1 ? states.shift() : states[0];
     if (stdout === 'unreachable') throw new Error(stdout);
     return { stdout };
   };
-  await awaitBoot({ run } as unknown as DrillHosts, ['ctl1'], { clock, deadlineMs: 60_000 });
+  const areServicesUp = async () => now >= upAt;
+  await awaitBoot({ clock, areServicesUp }, { run } as unknown as DrillHosts, { names: ['ctl1'], deadlineMs: 60_000 });
   expect(now).toBe(waited);
 });

@@ -1,7 +1,7 @@
 // How much load a drill may add. Twins share their CPUs with the probes and the health checks, which on a small machine
 // would cause the outage that they measure and starve the host that is booting.
 import type { DrillHosts } from './hosts.ts';
-import { until, type Until } from './quiet.ts';
+import { until } from './quiet.ts';
 import type { DrillRun } from './run-types.ts';
 
 type Hosts = Pick<DrillRun, 'lab' | 'ownKernels' | 'tolerance' | 'cluster'>;
@@ -17,16 +17,22 @@ export function healthPeriodMs(hosts: Hosts): number {
   return isShortOfCpu(hosts) ? 20_000 : 5000;
 }
 
-/** Waits for the hosts to finish booting, at far less cost than health checks. It judges nothing: those follow in any case. */
+/**
+ * Waits for the hosts to boot and start their services, at far less cost than health checks. It judges nothing: those follow
+ * in any case. systemd alone does not tell: it waits neither for an API to load nor for the units that Pacemaker starts.
+ */
 export async function awaitBoot(
+  { clock, signal, areServicesUp }: Pick<DrillRun, 'clock' | 'signal' | 'areServicesUp'>,
   hosts: DrillHosts,
-  names: readonly string[],
-  wait: Omit<Until, 'periodMs'>,
+  { names, deadlineMs }: { readonly names: readonly string[]; readonly deadlineMs: number },
 ): Promise<void> {
   const isBooting = async (host: string): Promise<boolean> =>
-    hosts.run(host, 'systemctl is-system-running', { signal: wait.signal }).then(
+    hosts.run(host, 'systemctl is-system-running', { signal }).then(
       ({ stdout }) => /^(?:initializing|starting)/.test(stdout),
       () => true,
     );
-  await until({ ...wait, periodMs: 5000 }, async () => !(await Promise.all(names.map(isBooting))).includes(true));
+  await until(
+    { clock, signal, deadlineMs, periodMs: 5000 },
+    async () => !(await Promise.all(names.map(isBooting))).includes(true) && areServicesUp(names, signal),
+  );
 }

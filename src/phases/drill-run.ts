@@ -22,7 +22,7 @@ import { administrator, trustOf } from './administrator.ts';
 import { dashboardOf } from './cloud-user.ts';
 import { clusterContext } from './context.ts';
 import { ownKernelHosts } from './desired.ts';
-import { followHealth, vipHolders } from './health.ts';
+import { areServicesUp, followHealth, vipHolders } from './health.ts';
 import { rulesOfDeployed } from './predict.ts';
 import type { ProbedInstance } from './probed-instance.ts';
 import { notTolerated } from './redundancy.ts';
@@ -87,6 +87,7 @@ export async function drillRun(
     ...(members('ovn-central').length > 0 && { ovn: { members: members('ovn-central'), leads: leadsSouthbound() } }),
     faultActions: { ...bmcActions(bmcs), ...drainActions(run, hosts), recover: async (signal) => recover(run, signal) },
     health: health(run, hosts),
+    areServicesUp: async (names, end) => areServicesUp(run.context, sessionsOn(hosts, names), end),
     rules: rulesOfDeployed(run.context),
     vipAddress: vipOf(run).address,
     vipHosts: vipOf(run).hosts,

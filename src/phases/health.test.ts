@@ -11,7 +11,7 @@ import type { HealthCheck } from '../model/component.ts';
 import type { Session } from '../remote/transport.ts';
 import { clusterComponents } from './desired.ts';
 import { checksScript } from './health-script.ts';
-import { followHealth, isWaitedFor, parseChecks } from './health.ts';
+import { areServicesUp, followHealth, isWaitedFor, parseChecks } from './health.ts';
 
 const check = (name: string, script: string) => ({ component: 'x', check: { name, script } });
 const scriptOf = (checks: readonly { readonly check: HealthCheck }[]): string =>
@@ -113,4 +113,22 @@ describe('followHealth', () => {
     sick = false;
     expect([await reds(), asked.splice(0)]).toEqual([0, [1, ...all]]);
   });
+});
+
+it.each([
+  [0, true],
+  [7, false],
+])('areServicesUp asks one host, runs no script check, and takes status %d as %s', async (status, isUp) => {
+  const cluster = sampleCluster();
+  const deployed = clusterComponents(cluster, COMPONENTS);
+  const scripts: string[] = [];
+  const run = async ({ text }: { readonly text: string }) => {
+    scripts.push(text);
+    const lines = Array.from({ length: 100 }, (_, index) => `${index} ${index === 0 ? status : 0} text`);
+    return { code: 0, stdout: lines.join('\n'), stderr: '' };
+  };
+  const sessions = new Map([['ctl2', { host: 'ctl2', run } as Partial<Session> as Session]]);
+  expect(await areServicesUp({ cluster, deployed, identity: fakeIdentity(cluster, deployed) }, sessions)).toBe(isUp);
+  expect(scripts).toEqual([expect.stringContaining('url = ')]);
+  expect(scripts[0]).not.toContain('END_OF_CHECK');
 });

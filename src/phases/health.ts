@@ -59,6 +59,16 @@ export function followHealth(
   };
 }
 
+/** Whether the APIs of these hosts answer and their workers are connected. It skips the checks that cost most: scripts. */
+export async function areServicesUp(
+  input: ContextInput,
+  sessions: ReadonlyMap<string, Session>,
+  signal?: AbortSignal,
+): Promise<boolean> {
+  const isWanted = (host: string, { check }: HostCheck): boolean => sessions.has(host) && !('script' in check);
+  return (await runChecks({ input, sessions, signal }, isWanted)).every(({ ok }) => ok);
+}
+
 export function isWaitedFor({ ok, mendsItself }: CheckResult): boolean {
   return !ok && mendsItself !== true;
 }
