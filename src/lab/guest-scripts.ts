@@ -49,8 +49,11 @@ const QUICK_BOOT = [
     'trace_eval_init,tracer_init_tracefs,init_kprobe_trace,init_kprobes,ftrace_check_for_weak_functions',
 ].join(' ');
 
-/** Emulated on a busy machine, the kernel measures its processor wrongly now and then: the clock of a guest ran 40 times too fast. */
-const CLOCK = 'no_timer_check tsc=unstable';
+/**
+ * Emulated on a busy machine, the kernel measures its processor wrongly now and then: the clock of a guest ran 40 times too fast.
+ * Once used, an emulated HPET wakes QEMU 250 times a second even while the guest is idle.
+ */
+const CLOCK = 'no_timer_check tsc=unstable nohpet';
 
 /** Runs in the overlay; parameter: name of the kernel's package. */
 export const GUEST_INSIDE_SCRIPT = `
