@@ -5,6 +5,7 @@
 // Upstream: https://undici.nodejs.org
 import { createReadStream, statSync } from 'node:fs';
 import { Readable } from 'node:stream';
+import { createSecureContext } from 'node:tls';
 import { Agent, buildConnector, Client, type Dispatcher } from 'undici';
 import type { Clock } from '../model/clock.ts';
 import { withDeadline } from './deadline.ts';
@@ -132,7 +133,8 @@ function tlsConnector(trust: HttpTrust): buildConnector.connector {
   const base = buildConnector({
     // The exchange's own deadline decides; this only bounds what nobody waits for any more.
     timeout: 30_000,
-    ...(trust.ca !== undefined && { ca: trust.ca }),
+    // With `ca` alone, Node would parse the certificates again for every connection.
+    ...(trust.ca !== undefined && { secureContext: createSecureContext({ ca: trust.ca }) }),
     ...(trust.servername !== undefined && { servername: trust.servername }),
     // A resumed session shows no certificate to compare.
     ...(trust.fingerprint256 !== undefined && { rejectUnauthorized: false, maxCachedSessions: 0 }),
