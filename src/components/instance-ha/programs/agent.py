@@ -26,6 +26,8 @@ from watcher import Watcher
 
 # Seconds between cycles: while a host has just fallen silent, during a recovery, and otherwise.
 ALERT, BUSY, IDLE = 1, 2, 20
+# Instead of ALERT on a standby while only remote nodes are silent. Fencing a lost leader as well takes longer than this.
+STANDBY_ALERT = 5
 # Missed pings after which a host's silence is no longer news.
 ALERT_PINGS = 120
 SURVEY_EVERY = 60
@@ -54,8 +56,10 @@ class Agent:
 
     def cycle(self) -> float:
         """Returns the seconds until the next one."""
+        is_leader = False
         try:
-            if self.cluster.is_leader():
+            is_leader = self.cluster.is_leader()
+            if is_leader:
                 self.lead()
             else:
                 self.stand_by()
@@ -66,7 +70,10 @@ class Agent:
             self.is_busy = True
         if self.is_busy:
             return BUSY
-        return ALERT if any(missed < ALERT_PINGS for missed in self.watcher.missed.values()) else IDLE
+        silent = {host for host, missed in self.watcher.missed.items() if missed < ALERT_PINGS}
+        if not silent:
+            return IDLE
+        return ALERT if is_leader or silent & self.cluster.members else STANDBY_ALERT
 
     def stand_by(self) -> None:
         self.hosts, self.fenced_since, self.is_busy, self.reconciled = {}, {}, False, -math.inf

@@ -4,10 +4,11 @@ from collections.abc import Callable, Iterator
 from typing import Any
 from unittest import mock
 
+from agent import Agent
 from api_model import view
 from capacity import unplaced
 from cloud import parse_server, parse_uptime
-from deployment import EVACUATING, RELEASED, Deployment
+from deployment import EVACUATING, RELEASED, Deployment, Process
 from gate import Gate, run
 from nova_model import NO_STATE, SHUTDOWN, Instance
 from simulate import SABOTAGE
@@ -48,6 +49,14 @@ class Scenario(unittest.TestCase):
 
 
 class Hosts(Scenario):
+    def test_standby_polls_every_second_only_for_a_silent_member(self) -> None:
+        for name, silent, pause in (("a", "d", 1), ("b", "d", 5), ("b", "ad", 1), ("b", "", 20)):
+            self.start(converged=True)
+            process = Process(self.cloud, name)
+            agent = Agent(process, process, self.cloud.settings(name))
+            agent.watcher.missed = dict.fromkeys(silent, 1)
+            self.assertEqual(agent.cycle(), pause, (name, silent))
+
     def test_host_is_evacuated_and_returns_as_the_operator_left_it(self) -> None:
         for converged, reason in ((False, None), (True, "new disks")):
             self.start(converged=converged)
