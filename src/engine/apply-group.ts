@@ -23,6 +23,10 @@ const COMING_UP_SECONDS = 10;
 type Facts = Pick<ClusterReadings, 'members' | 'resources'>;
 
 export async function applyGroup(run: ApplyRun, place: GroupPlace): Promise<void> {
+  return servesNobody(run, place.group) ? run.starts(() => converge(run, place)) : converge(run, place);
+}
+
+async function converge(run: ApplyRun, place: GroupPlace): Promise<void> {
   const { group } = place;
   let facts: Facts = run.planned.readings;
   let move = decide(run, group, facts);

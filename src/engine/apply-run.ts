@@ -1,4 +1,5 @@
 // The state of one apply: what it was given, which hosts it has touched, what went wrong so far.
+import { limiter } from '../lib/limit.ts';
 import { HastackError } from '../model/error.ts';
 import type { Session } from '../remote/transport.ts';
 import type { Connections, EngineContext } from './context.ts';
@@ -6,6 +7,9 @@ import type { Waiting } from './members.ts';
 import { OneHostFirst } from './one-host-first.ts';
 import type { PlannedCluster } from './plan.ts';
 import { sessionOf } from './read.ts';
+
+/** A cloud has about 15 daemons per controller. Started all at once on a small host, each would miss its start timeout. */
+const STARTS_AT_A_TIME = 6;
 
 export class ApplyRun {
   readonly context: EngineContext;
@@ -16,6 +20,8 @@ export class ApplyRun {
   readonly failures: HastackError[] = [];
   readonly waiting: Waiting[] = [];
   readonly oneFirst = new OneHostFirst();
+  /** For stateless services with no running member. First come, first served, so a step never waits behind a later one. */
+  readonly starts = limiter(STARTS_AT_A_TIME);
   changed = 0;
 
   constructor(context: EngineContext, planned: PlannedCluster, connections: Connections) {

@@ -174,6 +174,21 @@ export function withAdminService(desired: DesiredState): DesiredState {
   return { ...desired, components };
 }
 
+/** Independent stateless services, each a component with one unit. */
+export function servicesOnly(hosts: readonly string[], ids: readonly string[]): DesiredState {
+  const desired = fakeCluster(hosts);
+  const keystone = desired.components.find(({ id }) => id === 'keystone');
+  const members = keystone?.steps[1];
+  if (keystone === undefined || members?.on !== 'members') throw new Error('Keystone has other steps');
+  const components = ids.map((id) => {
+    const resources = new Map(hosts.map((host) => [host, [unit(id, { group: id })]]));
+    const read = () => ({ text: line({ op: 'read-member', unit: id }) });
+    const group = { ...members.group, id, units: [`unit:${id}`], read };
+    return { ...keystone, id, after: [], steps: [{ on: 'each', resources } as const, { ...members, group }] };
+  });
+  return { ...desired, components };
+}
+
 function parseMember(_host: string, output: string) {
   return { ...(JSON.parse(output) as { readonly trace: boolean; readonly running: boolean }), detail: output };
 }

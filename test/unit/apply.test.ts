@@ -12,7 +12,7 @@ import { checkReachable } from '../../src/engine/connect.ts';
 import type { DesiredState } from '../../src/engine/desired.ts';
 import { planCluster } from '../../src/engine/plan.ts';
 import type { PlannedCluster } from '../../src/engine/plan.ts';
-import { fakeCluster, fakeKinds, withAdminService } from '../support/fake-kinds.ts';
+import { fakeCluster, fakeKinds, servicesOnly, withAdminService } from '../support/fake-kinds.ts';
 import { FakeWorld, unitOf } from '../support/fake-world.ts';
 
 const HOSTS = ['ctl1', 'ctl2', 'ctl3'];
@@ -120,6 +120,19 @@ describe('a deployment', () => {
     const restarted = events.flatMap((event) => (event.event === 'member-healthy' ? [event.group] : []));
     expect(restarted).toEqual(['keystone', 'keystone-admin'].flatMap((group) => HOSTS.map(() => group)));
     expect(world.violations).toEqual([]);
+  });
+
+  test('starts six services at a time, and no more after one has failed', async () => {
+    const ids = Array.from({ length: 9 }, (_, index) => `api${index}`);
+    const desired = servicesOnly(HOSTS, ids);
+    const world = new FakeWorld(HOSTS);
+    const started = () => ids.filter((id) => unitOf(world.host('ctl1'), id).starts > 0);
+    world.sickAfterRestart.add('ctl2');
+    expect((await run(world, { desired })).outcome?.ok).toBe(false);
+    expect(started()).toHaveLength(6);
+    world.sickAfterRestart.clear();
+    expect((await run(world, { desired })).outcome).toMatchObject({ ok: true, failures: [] });
+    expect(started()).toEqual(ids);
   });
 
   test('killed at every event, the next run finishes it and the plan is empty', async () => {

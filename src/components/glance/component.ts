@@ -17,7 +17,7 @@ import { directory, file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { BUSY } from '../shared/balancer.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
-import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
+import { API_START_TIMEOUT, answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
@@ -128,7 +128,7 @@ function group(ctx: ClusterContext): MemberGroup {
     resource: resourceId(UNIT),
     // It listens on the address of its host only, which has that name there.
     answers: answers('"$(hostname)"'),
-    startTimeout: START_TIMEOUT,
+    startTimeout: API_START_TIMEOUT,
   });
 }
 

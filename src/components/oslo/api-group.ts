@@ -9,8 +9,8 @@ import { runOnce } from '../../resources/run.ts';
 import { hasMirror } from '../shared/mirror.ts';
 import { CA_FILE } from './sections.ts';
 
-/** Seconds. A first apply starts all APIs at once: on a host with one processor Neutron answered after 200. */
-const START_TIMEOUT = 300;
+/** Seconds. A first apply starts several APIs at once, which takes minutes on a host with one CPU. */
+export const API_START_TIMEOUT = 300;
 
 /** Seconds. */
 const DRAIN_DEADLINE = 20;
@@ -42,7 +42,7 @@ export function apiGroup(ctx: ClusterContext, options: ApiGroupOptions): MemberG
     hosts,
     kind: 'stateless',
     units: [`unit:${options.unit}`],
-    startTimeout: START_TIMEOUT,
+    startTimeout: API_START_TIMEOUT,
     read: (host) => ({ text: readScript(ctx, options, host), timeout: 10 }),
     parse: (_host, output) => {
       const detail = output.trim();
