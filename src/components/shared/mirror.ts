@@ -151,14 +151,16 @@ function awaitStart(title: string, { resource, startTimeout }: Pick<GroupOptions
   return {
     timeout: startTimeout + 30,
     text: `${sh`timeout 20 crm_resource --cleanup --resource ${resource}`} >/dev/null 2>&1 || :
-deadline=$(($(date +%s) + ${startTimeout}))
+deadline=$(($(date +%s) + ${startTimeout})) pause=1
 while :; do
   ${locate(resource)}
   [ -z "$where" ] || exit 0
   [ "$(date +%s)" -lt "$deadline" ] || break
   # It has given up on both servers.
   [ "$(${sh`attrd_updater --query --all --name ${`fail-count-${resource}#start_0`}`} 2>/dev/null | grep -c 'value="[${TRIES}-9I]')" -lt 2 ] || break
-  sleep 1
+  # Each query runs Pacemaker's scheduler, which takes CPU time from the service that is starting.
+  sleep "$pause"
+  [ "$pause" -ge 5 ] || pause=$((pause + 1))
 done
 timeout 20 crm_mon --one-shot --exclude=all --include=failures,fencing-pending >&2 || :
 ${sh`echo ${`Pacemaker does not start ${title}`} >&2`}; exit 1
