@@ -180,11 +180,14 @@ const SLOW_TIMERS = [
   ['haproxy', 'haproxy.cfg', 'defaults', 'default-server', 'inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2'],
   ['etcd', 'etcd.conf', '', 'ETCD_HEARTBEAT_INTERVAL', 500],
   ['etcd', 'etcd.conf', '', 'ETCD_ELECTION_TIMEOUT', 5000],
+  // By default the token makes 30 more rotations after every message.
+  ['pacemaker', 'corosync.conf', 'totem', 'seqno_unchanged_const', 3],
 ] as const;
 
-/** Three controllers with Pacemaker and Nova use most of two slow cores when idle, and a twin that stalls is fenced. */
+/** With Pacemaker and Nova, three controllers or a DRBD pair use most of two slow cores when idle. A twin that stalls is fenced. */
 function isCpuBound(cluster: Cluster): boolean {
-  return hasThreeNovaControllers(cluster) && 'pacemaker' in cluster.services;
+  const { services } = cluster;
+  return 'pacemaker' in services && (hasThreeNovaControllers(cluster) || ('drbd' in services && 'nova' in services));
 }
 
 /** More evacuations at once would only take CPU time from the guest with the highest priority. */

@@ -165,8 +165,10 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
 
   it('relaxes timers only on twins with Pacemaker and Nova', () => {
     const timers = (spec: string): string =>
-      ['haproxy.cfg', 'etcd'].map(deployment(layTwinProfile(clusterOf(spec), {}).cluster).text).join('');
-    expect(timers(SPEC)).toMatch(/inter 8s[^]*ETCD_ELECTION_TIMEOUT="?5000/);
+      ['haproxy.cfg', 'etcd', 'corosync.conf']
+        .map(deployment(layTwinProfile(clusterOf(spec), {}).cluster).text)
+        .join('');
+    expect(timers(SPEC)).toMatch(/inter 8s[^]*ETCD_ELECTION_TIMEOUT="?5000[^]*seqno_unchanged_const: 3/);
     expect(timers(SPEC.replace(', compute]', ']'))).toContain('default-server inter 8s');
     expect(timers(SPEC.replace('instance-ha: { fencing: watchdog }', ''))).toContain('default-server inter 2500ms');
   });
