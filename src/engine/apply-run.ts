@@ -9,7 +9,7 @@ import type { PlannedCluster } from './plan.ts';
 import { sessionOf } from './read.ts';
 
 /** A cloud has about 15 daemons per controller. Started all at once on a small host, each would miss its start timeout. */
-const STARTS_AT_A_TIME = 6;
+const STARTS_AT_A_TIME = 4;
 
 export class ApplyRun {
   readonly context: EngineContext;

@@ -122,14 +122,14 @@ describe('a deployment', () => {
     expect(world.violations).toEqual([]);
   });
 
-  test('starts six services at a time, and no more after one has failed', async () => {
+  test('starts four services at a time, and no more after one has failed', async () => {
     const ids = Array.from({ length: 9 }, (_, index) => `api${index}`);
     const desired = servicesOnly(HOSTS, ids);
     const world = new FakeWorld(HOSTS);
     const started = () => ids.filter((id) => unitOf(world.host('ctl1'), id).starts > 0);
     world.sickAfterRestart.add('ctl2');
     expect((await run(world, { desired })).outcome?.ok).toBe(false);
-    expect(started()).toHaveLength(6);
+    expect(started()).toHaveLength(4);
     world.sickAfterRestart.clear();
     expect((await run(world, { desired })).outcome).toMatchObject({ ok: true, failures: [] });
     expect(started()).toEqual(ids);
