@@ -26,7 +26,7 @@ from watcher import Watcher
 
 # Seconds between cycles: while a host has just fallen silent, during a recovery, and otherwise.
 ALERT, BUSY, IDLE = 1, 2, 20
-# Instead of ALERT on a standby while only remote nodes are silent. Fencing a lost leader as well takes longer than this.
+# Instead of ALERT on a standby while only remote nodes are silent. If the leader is lost too, fencing takes longer.
 STANDBY_ALERT = 5
 # Missed pings after which a host's silence is no longer news.
 ALERT_PINGS = 120
