@@ -182,6 +182,8 @@ const SLOW_TIMERS = [
   ['etcd', 'etcd.conf', '', 'ETCD_ELECTION_TIMEOUT', 5000],
   // By default the token makes 30 more rotations after every message.
   ['pacemaker', 'corosync.conf', 'totem', 'seqno_unchanged_const', 3],
+  // These twins have their own kernel, in which starting a process is slow.
+  ['drbd', 'keepalived.conf', 'vrrp_script haproxy', 'interval', 2],
 ] as const;
 
 /** With Pacemaker and Nova, three controllers or a DRBD pair use most of two slow cores when idle. A twin that stalls is fenced. */

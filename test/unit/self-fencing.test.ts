@@ -173,6 +173,15 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     expect(timers(SPEC.replace('instance-ha: { fencing: watchdog }', ''))).toContain('default-server inter 2500ms');
   });
 
+  it('relaxes them on the twins of a DRBD pair too, together with the VIP check', () => {
+    const pair = clusterOf(readFileSync('examples/two-node-drbd.yaml', 'utf8'));
+    const twins = deployment(layTwinProfile(pair, {}).cluster);
+    expect(twins.text('corosync.conf')).toContain('seqno_unchanged_const: 3');
+    expect(twins.text('keepalived.conf')).toContain('interval 2\n');
+    for (const other of [pair, layTwinProfile(clusterOf(SPEC), {}).cluster])
+      expect(deployment(other).text('keepalived.conf')).toContain('interval 0.5\n');
+  });
+
   it('checks the APIs that no drill times less often on twins without Pacemaker', () => {
     const real = clusterOf(SPEC.replace('instance-ha: { fencing: watchdog }', ''));
     const slowed = (cluster: Cluster) =>
