@@ -11,6 +11,8 @@ import { controlHostsOf } from './shared/service-hosts.ts';
 
 /** Seconds for a nova-compute that has started to register its node. */
 const DEADLINE = 180;
+const UNMAPPED_NODES =
+  'SELECT GROUP_CONCAT(host) FROM nova.compute_nodes WHERE deleted = 0 AND host NOT IN (SELECT host FROM nova_api.host_mappings)';
 
 export default component({
   id: 'nova-host-mapping',
@@ -39,15 +41,14 @@ function discoverHosts(ctx: ClusterContext): readonly Resource[] {
 end=$(($(date +%s) + ${DEADLINE}))
 while missing=$(unmapped); do
   [ "$(date +%s)" -lt "$end" ] || { echo not registered with Nova: $missing; exit 1; }
+  # nova-manage takes seconds of CPU time, which a nova-compute on this host needs to register.
+  [ "$(${sh`mariadb -N -e ${UNMAPPED_NODES}`})" != NULL ] || { sleep 2; continue; }
   runuser -u nova -- nova-manage cell_v2 discover_hosts || sleep 1
 done`,
       timeout: DEADLINE + 120,
     }),
   ];
 }
-
-const UNMAPPED_NODES =
-  'SELECT GROUP_CONCAT(host) FROM nova.compute_nodes WHERE deleted = 0 AND host NOT IN (SELECT host FROM nova_api.host_mappings)';
 
 function mappingHealth(ctx: HostContext): readonly HealthCheck[] {
   if (!reachesGalera(ctx, ctx.host.name)) return [];

@@ -182,8 +182,13 @@ const SLOW_TIMERS = [
   ['etcd', 'etcd.conf', '', 'ETCD_ELECTION_TIMEOUT', 5000],
   // By default the token makes 30 more rotations after every message.
   ['pacemaker', 'corosync.conf', 'totem', 'seqno_unchanged_const', 3],
-  // These twins have their own kernel, in which starting a process is slow.
-  ['drbd', 'keepalived.conf', 'vrrp_script haproxy', 'interval', 2],
+] as const;
+
+/** Each of these checks starts processes, which is slow on the twins of a DRBD pair: they have their own kernel. */
+const FORKING_CHECKS = [
+  ['keepalived', 'keepalived.conf', 'vrrp_script haproxy', 'interval', 2],
+  ['nova', 'haproxy.cfg', 'backend nova-novncproxy', 'default-server', 'inter 60s'],
+  ['cinder', 'cinder.conf', 'DEFAULT', 'backend_stats_polling_interval', 300],
 ] as const;
 
 /** With Pacemaker and Nova, three controllers or a DRBD pair use most of two slow cores when idle. A twin that stalls is fenced. */
@@ -206,7 +211,8 @@ function layEvacuations(cluster: Cluster): TwinnedCluster {
 function laySlowTimers(laid: TwinnedCluster): TwinnedCluster {
   const { services } = laid.cluster;
   if (!isCpuBound(laid.cluster)) return laid;
-  return SLOW_TIMERS.filter(([service]) => service in services)
+  return [...SLOW_TIMERS, ...('drbd' in services ? FORKING_CHECKS : [])]
+    .filter(([service]) => service in services)
     .map(([, file, section, option, value]) => ({ file, section, option, value, reason: FEW_PROCESSORS }))
     .reduce<TwinnedCluster>(setOption, laid);
 }

@@ -173,11 +173,13 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     expect(timers(SPEC.replace('instance-ha: { fencing: watchdog }', ''))).toContain('default-server inter 2500ms');
   });
 
-  it('relaxes them on the twins of a DRBD pair too, together with the VIP check', () => {
+  it('relaxes them on the twins of a DRBD pair too, together with the checks that start processes', () => {
     const pair = clusterOf(readFileSync('examples/two-node-drbd.yaml', 'utf8'));
     const twins = deployment(layTwinProfile(pair, {}).cluster);
     expect(twins.text('corosync.conf')).toContain('seqno_unchanged_const: 3');
     expect(twins.text('keepalived.conf')).toContain('interval 2\n');
+    expect(twins.text('haproxy.cfg')).toMatch(/^backend nova-novncproxy\n( .*\n)* +default-server inter 60s\n/m);
+    expect(twins.text('cinder.conf')).toContain('backend_stats_polling_interval = 300');
     for (const other of [pair, layTwinProfile(clusterOf(SPEC), {}).cluster])
       expect(deployment(other).text('keepalived.conf')).toContain('interval 0.5\n');
   });

@@ -10,12 +10,15 @@ it.each<readonly [string, readonly string[], number]>([
   ['also when a member has a name that begins alike', ['srv10 srv2'], 1],
   ['not when Pacemaker is silent', ['silent'], 0],
   ['not where the database is not', ['elsewhere'], 0],
+  ['not while DRBD is connected', ['replicating'], 0],
+  ['again after DRBD was connected', ['srv2', 'replicating', 'srv2'], 2],
   ['again when the database refused', ['busy', 'srv2', 'srv2'], 1],
 ])('%s', (_name, looks, times) => {
   const stand = `set -- srv1
 looks='${looks.join(',')},'
 sleep() { look=\${looks%%,*}; looks=\${looks#*,}; [ -n "$look" ]; }
 crm_node() { [ "$look" != silent ] && echo "$look"; }
+grep() { { [ "$look" = replicating ] && echo ' 0: cs:Connected' || echo ' 0: cs:WFConnection'; } | command grep "$1" "$2"; }
 sbctl() { [ "$look" != busy ] && echo "$*"; }
 `;
   const script = FORGET_LOST.replace(/\[ -S \S+ \]/, '[ "$look" != elsewhere ]').replace('ovn-sbctl', 'sbctl');

@@ -19,6 +19,8 @@ export const FORGET_LOST = `#!/bin/sh
 forgotten=
 while sleep 2; do
   [ -S ${localSocket('sb')} ] || { forgotten=; continue; }
+  # A server that still replicates is up. This costs far less than asking Pacemaker.
+  ! grep -qs cs:Connected /proc/drbd || { forgotten=; continue; }
   members=$(crm_node --partition) || continue
   case " $members " in
     *" $1 "*) forgotten= ;;
