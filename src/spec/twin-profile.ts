@@ -165,7 +165,12 @@ const UNTIMED_BACKENDS = {
 function layRareChecks(laid: TwinnedCluster): TwinnedCluster {
   const { cluster } = laid;
   if (!hasThreeNovaControllers(cluster) || isCpuBound(cluster)) return laid;
-  const change = { file: 'haproxy.cfg', option: 'default-server', value: 'inter 8s', reason: FEW_PROCESSORS };
+  const change = {
+    file: 'haproxy.cfg',
+    option: 'default-server',
+    value: 'inter 8s fastinter 500ms',
+    reason: FEW_PROCESSORS,
+  };
   return Object.entries(UNTIMED_BACKENDS)
     .flatMap(([service, backends]) => (service in cluster.services ? backends : []))
     .map((backend) => ({ ...change, section: `backend ${backend}` }))
@@ -187,7 +192,8 @@ const SLOW_TIMERS = [
 /** Each of these checks starts processes, which is slow on the twins of a DRBD pair: they have their own kernel. */
 const FORKING_CHECKS = [
   ['keepalived', 'keepalived.conf', 'vrrp_script haproxy', 'interval', 2],
-  ['nova', 'haproxy.cfg', 'backend nova-novncproxy', 'default-server', 'inter 60s'],
+  ['nova', 'haproxy.cfg', 'backend nova-novncproxy', 'default-server', 'inter 60s fastinter 9s downinter 9s'],
+  ['nova', 'haproxy.cfg', 'backend nova-novncproxy', 'timeout check', '30s'],
   ['cinder', 'cinder.conf', 'DEFAULT', 'backend_stats_polling_interval', 300],
 ] as const;
 

@@ -178,7 +178,9 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     const twins = deployment(layTwinProfile(pair, {}).cluster);
     expect(twins.text('corosync.conf')).toContain('seqno_unchanged_const: 3');
     expect(twins.text('keepalived.conf')).toContain('interval 2\n');
-    expect(twins.text('haproxy.cfg')).toMatch(/^backend nova-novncproxy\n( .*\n)* +default-server inter 60s\n/m);
+    expect(twins.text('haproxy.cfg')).toMatch(/^backend nova-novncproxy\n( .*\n)* +default-server inter 60s /m);
+    // An interval on a server line would override it.
+    expect(twins.text('haproxy.cfg')).not.toMatch(/^ +server .*inter /m);
     expect(twins.text('cinder.conf')).toContain('backend_stats_polling_interval = 300');
     for (const other of [pair, layTwinProfile(clusterOf(SPEC), {}).cluster])
       expect(deployment(other).text('keepalived.conf')).toContain('interval 0.5\n');
@@ -190,7 +192,7 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
       deployment(cluster)
         .text('haproxy.cfg')
         .split(/^backend /m)
-        .filter((backend) => /default-server inter 8s\n\s+server /.test(backend))
+        .filter((backend) => /default-server inter 8s fastinter 500ms\n[^]*\n\s+server /.test(backend))
         .map((backend) => backend.slice(0, backend.indexOf('\n')));
     expect(slowed(layTwinProfile(real, {}).cluster).toSorted()).toEqual([
       'cinder',

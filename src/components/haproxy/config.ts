@@ -5,7 +5,7 @@ import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
 import { isMeasured } from '../../model/cluster.ts';
 import type { Contributed, EndpointContribution, HostContext } from '../../model/component.ts';
 import { challengeFrontends, challengeLines } from '../acme/challenge.ts';
-import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks, serverChecks } from '../shared/balancer.ts';
+import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks } from '../shared/balancer.ts';
 import { requestsAtOnce } from '../oslo/uwsgi.ts';
 import { balancedEndpoints, balancedVips } from '../shared/vips.ts';
 import { edgeFrontends } from './edge.ts';
@@ -261,7 +261,6 @@ function serverLines(ctx: HostContext, endpoint: Contributed<EndpointContributio
     ...(endpoint.check.kind === 'http' && endpoint.check.port !== undefined
       ? ['port', String(endpoint.check.port)]
       : []),
-    ...serverChecks(endpoint),
     ...serverLimit(requestsAtOnce(ctx, endpoint, host)),
     ...(endpoint.cutSessionsAfter !== undefined ? ['tcp-ut', `${DEAD_PEER.userTimeout}ms`] : []),
     ...(alone && index > 0 ? ['backup'] : []),

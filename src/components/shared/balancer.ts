@@ -41,8 +41,8 @@ export const DEFAULT_CHECKS: readonly Line[] = [
   ),
 ];
 
-/** What a backend says for itself. */
-export function backendChecks({ balance, timeouts }: Endpoint): readonly Line[] {
+/** What a backend says for itself. None of it is on the `server` lines, where it would defeat an override of `default-server`. */
+export function backendChecks({ balance, check, timeouts }: Endpoint): readonly Line[] {
   if (balance === 'first-is-writer') {
     const { inter, fastinter, fall, timeout } = WRITER;
     return [
@@ -50,16 +50,15 @@ export function backendChecks({ balance, timeouts }: Endpoint): readonly Line[] 
       `default-server inter ${inter}ms fastinter ${fastinter}ms fall ${fall}`.split(' '),
     ];
   }
-  return timeouts?.check === undefined ? [] : [['timeout', 'check', `${timeouts.check * MS}ms`]];
-}
-
-/** Words of each of its `server` lines. */
-export function serverChecks({ check, timeouts }: Endpoint): Line {
   const every = check.kind === 'http' ? check.every : undefined;
-  return [
+  const intervals = [
     ...(timeouts?.check === undefined ? [] : ['fastinter', `${BUSY.fastinter}ms`]),
     // Also while it is down: a host that is too busy to answer would get a costly check every second, and stay so.
     ...(every === undefined ? [] : ['inter', `${every}s`, 'downinter', `${every}s`]),
+  ];
+  return [
+    ...(timeouts?.check === undefined ? [] : [['timeout', 'check', `${timeouts.check * MS}ms`]]),
+    ...(intervals.length === 0 ? [] : [['default-server', ...intervals]]),
   ];
 }
 
@@ -125,7 +124,7 @@ function renderedChecks({ cluster }: TimerContext, endpoint?: Endpoint): readonl
     {
       keyword: 'backend',
       name: endpoint?.name ?? '',
-      lines: endpoint === undefined ? [] : [...backendChecks(endpoint), ['server', ...serverChecks(endpoint)]],
+      lines: endpoint === undefined ? [] : backendChecks(endpoint),
     },
   ];
   const { all, hosts } = cluster.overrides;
