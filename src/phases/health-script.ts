@@ -12,6 +12,8 @@ import { CA_FILE } from '../components/oslo/sections.ts';
  */
 export const CHECK_TIMEOUT = 25;
 const ANSWER_TIMEOUT = 10;
+/** Seconds that the other checks wait at most for the URLs. On a host with one CPU they would starve the services that are asked. */
+const HEAD_START = 3;
 
 type Numbered<T> = T & { readonly index: number };
 
@@ -19,8 +21,8 @@ export function checksScript(checks: readonly HealthCheck[]): string {
   const numbered = checks.map((check, index) => ({ ...check, index }));
   const own = numbered.filter((check) => 'script' in check);
   const jobs = [
-    ...own.map(ownJob),
     ...answersJob(numbered.filter((check) => 'answers' in check)),
+    ...own.map(ownJob),
     ...connectedJob(numbered.filter((check) => 'connected' in check)),
   ];
   return [
@@ -62,6 +64,7 @@ function answersJob(checks: readonly Numbered<AnswerCheck>[]): readonly string[]
   const options = `parallel\nparallel-immediate\nparallel-max = ${Math.min(checks.length, 300)}\nsilent`;
   return [
     `timeout ${CHECK_TIMEOUT} curl -K - >"$d/answers" 2>/dev/null <<'END_OF_URLS' &\n${options}\n${transfers.join('\nnext\n')}\nEND_OF_URLS`,
+    `timeout ${HEAD_START} tail --pid=$! -s 0.05 -f /dev/null || :`,
   ];
 }
 
