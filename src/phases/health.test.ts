@@ -82,6 +82,26 @@ describe('health checks of a host', () => {
     ]);
   });
 
+  it.each([
+    ['after the URLs have answered', 500, ['answered', 'script']],
+    ['without waiting for a URL that hangs', 6000, ['script', 'answered']],
+  ])('start the scripts %s', { timeout: 20_000 }, async (_name, delay, expected) => {
+    const events: string[] = [];
+    const server = createServer(({ url = '' }, response) => {
+      const answer = () => {
+        events.push(url.slice(1));
+        response.end();
+      };
+      setTimeout(answer, url === '/script' ? 0 : delay);
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const checks = [check('script', `curl -s ${base}/script`), { check: { name: 'api', answers: `${base}/answered` } }];
+    await promisify(execFile)('sh', ['-c', scriptOf(checks)]);
+    server.close();
+    expect(events).toEqual(expected);
+  });
+
   it('are red when the host said nothing about them', () => {
     expect(parseChecks('ctl1', [check('a', 'true')], '')).toMatchObject([{ ok: false, detail: 'no answer' }]);
   });

@@ -63,12 +63,16 @@ describe('checks that a backend has of its own', () => {
     // The console is looked at every 9 s: 4.5, 1.5, 0.5, 1.5.
     'process/ctl1/nova-novncproxy/frozen → console 8',
   ]);
-  // 0.25 + 0.5, then 0.5 + 0.5: what `improve` says for it.
+  // 0.25 + 0.5, then 0.3 + 0.5: what `improve` says for it.
   describe('after the advice', () =>
     table(
       'ceph',
-      ['process/ctl1/glance/frozen → images 1.75', 'host/ctl1 → images 2.55'],
-      [config('{ haproxy.cfg: { backend glance: { default-server: inter 500ms, timeout check: 500ms } } }')],
+      ['process/ctl1/glance/frozen → images 1.55', 'host/ctl1 → images 2.55'],
+      [
+        config(
+          '{ haproxy.cfg: { backend glance: { default-server: inter 500ms fastinter 300ms, timeout check: 500ms } } }',
+        ),
+      ],
     ));
   describe('a line of one server', () =>
     table(

@@ -16,7 +16,7 @@ it.each<readonly [string, readonly string[], number]>([
 ])('%s', (_name, looks, times) => {
   const stand = `set -- srv1
 looks='${looks.join(',')},'
-sleep() { look=\${looks%%,*}; looks=\${looks#*,}; [ -n "$look" ]; }
+sleep() { [ "$1" = 2 ] || return 0; look=\${looks%%,*}; looks=\${looks#*,}; [ -n "$look" ]; }
 crm_node() { [ "$look" != silent ] && echo "$look"; }
 grep() { { [ "$look" = replicating ] && echo ' 0: cs:Connected' || echo ' 0: cs:WFConnection'; } | command grep "$1" "$2"; }
 sbctl() { [ "$look" != busy ] && echo "$*"; }

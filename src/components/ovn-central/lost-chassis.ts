@@ -25,7 +25,8 @@ while sleep 2; do
   case " $members " in
     *" $1 "*) forgotten= ;;
     *)
-      [ -z "$forgotten" ] || continue
+      # Poll less often while this server takes over.
+      [ -z "$forgotten" ] || { sleep 8; continue; }
       ovn-sbctl --db=unix:${localSocket('sb')} --timeout=10 --if-exists chassis-del "$1" || continue
       forgotten=yes
       echo "$1 has left the cluster: its routers come here" ;;

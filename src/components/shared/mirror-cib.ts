@@ -99,7 +99,7 @@ function files(): Markup {
     operations(MIRROR_FILES, [
       { name: 'start', interval: '0s', timeout: '120s' },
       { name: 'stop', interval: '0s', timeout: '120s' },
-      { name: 'monitor', interval: '20s', timeout: '60s' },
+      { name: 'monitor', interval: '60s', timeout: '60s' },
     ]),
   ]);
 }
