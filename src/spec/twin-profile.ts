@@ -13,6 +13,7 @@ import { optionsFor } from './services.ts';
 import { FEW_PROCESSORS, NO_DISKS } from './services/shared.ts';
 import { twinAddresses } from './twin-addresses.ts';
 import { layLinks, layTuned } from './twin-links.ts';
+import { isCpuBound, slowTimers } from './twin-timers.ts';
 import { layTunnels } from './twin-tunnels.ts';
 
 export interface TwinSettings {
@@ -148,59 +149,7 @@ function layConfig(cluster: Cluster): TwinnedCluster {
         : setOption(current, { ...change, file, reason: why }),
     { cluster, differences: [] },
   );
-  return layLabConfig(laySlowTimers(layRareChecks(laid)));
-}
-
-/** HAProxy backends by service. No drill times their failover, as drills do for Keystone, Horizon and the object store. */
-const UNTIMED_BACKENDS = {
-  glance: ['glance'],
-  cinder: ['cinder'],
-  heat: ['heat', 'heat-cfn'],
-  neutron: ['neutron'],
-  placement: ['placement'],
-  nova: ['nova-api', 'nova-api-metadata'],
-} as const;
-
-/** Every controller checks every other one. That CPU time is missing when one of them boots. */
-function layRareChecks(laid: TwinnedCluster): TwinnedCluster {
-  const { cluster } = laid;
-  if (!hasThreeNovaControllers(cluster) || isCpuBound(cluster)) return laid;
-  const change = {
-    file: 'haproxy.cfg',
-    option: 'default-server',
-    value: 'inter 8s fastinter 500ms',
-    reason: FEW_PROCESSORS,
-  };
-  return Object.entries(UNTIMED_BACKENDS)
-    .flatMap(([service, backends]) => (service in cluster.services ? backends : []))
-    .map((backend) => ({ ...change, section: `backend ${backend}` }))
-    .reduce<TwinnedCluster>(setOption, laid);
-}
-
-function hasThreeNovaControllers(cluster: Cluster): boolean {
-  return hostsWithRole(cluster, 'control').length >= 3 && 'nova' in cluster.services;
-}
-
-const SLOW_TIMERS = [
-  ['haproxy', 'haproxy.cfg', 'defaults', 'default-server', 'inter 8s fastinter 300ms downinter 2500ms fall 2 rise 2'],
-  ['etcd', 'etcd.conf', '', 'ETCD_HEARTBEAT_INTERVAL', 500],
-  ['etcd', 'etcd.conf', '', 'ETCD_ELECTION_TIMEOUT', 5000],
-  // By default the token makes 30 more rotations after every message.
-  ['pacemaker', 'corosync.conf', 'totem', 'seqno_unchanged_const', 3],
-] as const;
-
-/** Each of these checks starts processes, which is slow on the twins of a DRBD pair: they have their own kernel. */
-const FORKING_CHECKS = [
-  ['keepalived', 'keepalived.conf', 'vrrp_script haproxy', 'interval', 2],
-  ['nova', 'haproxy.cfg', 'backend nova-novncproxy', 'default-server', 'inter 60s fastinter 9s downinter 9s'],
-  ['nova', 'haproxy.cfg', 'backend nova-novncproxy', 'timeout check', '30s'],
-  ['cinder', 'cinder.conf', 'DEFAULT', 'backend_stats_polling_interval', 300],
-] as const;
-
-/** With Pacemaker and Nova, three controllers or a DRBD pair use most of two slow cores when idle. A twin that stalls is fenced. */
-function isCpuBound(cluster: Cluster): boolean {
-  const { services } = cluster;
-  return 'pacemaker' in services && (hasThreeNovaControllers(cluster) || ('drbd' in services && 'nova' in services));
+  return layLabConfig(laySlowTimers(laid));
 }
 
 /** More evacuations at once would only take CPU time from the guest with the highest priority. */
@@ -215,10 +164,7 @@ function layEvacuations(cluster: Cluster): TwinnedCluster {
 }
 
 function laySlowTimers(laid: TwinnedCluster): TwinnedCluster {
-  const { services } = laid.cluster;
-  if (!isCpuBound(laid.cluster)) return laid;
-  return [...SLOW_TIMERS, ...('drbd' in services ? FORKING_CHECKS : [])]
-    .filter(([service]) => service in services)
+  return slowTimers(laid.cluster)
     .map(([, file, section, option, value]) => ({ file, section, option, value, reason: FEW_PROCESSORS }))
     .reduce<TwinnedCluster>(setOption, laid);
 }

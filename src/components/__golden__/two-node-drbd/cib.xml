@@ -112,7 +112,7 @@
   <operations>
     <op id="mirror-files-start" name="start" interval="0s" timeout="120s"/>
     <op id="mirror-files-stop" name="stop" interval="0s" timeout="120s"/>
-    <op id="mirror-files-monitor" name="monitor" interval="20s" timeout="60s"/>
+    <op id="mirror-files-monitor" name="monitor" interval="60s" timeout="60s"/>
   </operations>
 </primitive>
 <primitive id="mirror-mariadb" class="ocf" provider="hastack" type="moving-unit">
