@@ -38,6 +38,18 @@ it('gives the mirror to the two and to further compute hosts, not to the quorum 
   expect(filesOf(text, 'cmp1')(MOUNT)).toContain('What=10.10.10.9:/instances');
 });
 
+it('ranks guests below the services on the pair, but not on further compute hosts', () => {
+  const more = '  cmp1: { roles: [compute], addresses: { management: 10.10.1.21, data: 10.10.10.21 } }\n  tie1:';
+  const dropIn = (host: string) =>
+    filesOf(PRESET.replace('  tie1:', more), host)('/etc/systemd/system/machine.slice.d/hastack-priority.conf');
+  expect(dropIn('srv1')).toContain('[Slice]\nCPUWeight=50');
+  expect(dropIn('cmp1')).toBeUndefined();
+});
+
+it("ranks Neutron's API above its clients", () => {
+  expect(filesOf(PRESET, 'srv1')('/etc/systemd/system/neutron-api.service.d/hastack.conf')).toContain('Nice=-5');
+});
+
 it('leaves volumes where the spec puts them', () => {
   const file = filesOf(
     PRESET.replace('  drbd:\n', '  cinder: { store: nfs, server: "nas:/cinder" }\n  drbd:\n'),

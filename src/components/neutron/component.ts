@@ -16,6 +16,7 @@ import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts'
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule } from '../oslo/failure.ts';
+import { beforeClients } from '../shared/mirror.ts';
 import { networkServiceHosts, withOvn } from '../shared/networks.ts';
 import { agentUnits } from '../shared/neutron-agents.ts';
 import { locks } from '../oslo/sections.ts';
@@ -150,8 +151,10 @@ function hostResources(ctx: HostContext): readonly Resource[] {
 }
 
 function unitFiles(ctx: HostContext): readonly Resource[] {
+  const api = uwsgiUnit({ name: API, ini: INI, shared: true });
   const dropIns = [
-    { name: API, tree: uwsgiUnit({ name: API, ini: INI, shared: true }) },
+    // Every boot and evacuation waits for Neutron, whose requests take the most CPU time.
+    { name: API, tree: { ...api, Service: { ...api['Service'], ...beforeClients(ctx.cluster) } } },
     { name: RPC, tree: workerUnit() },
   ];
   return [

@@ -14,6 +14,7 @@ import { locks } from '../oslo/sections.ts';
 import { REPORTS, timer } from '../shared/timers.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
 import { CEPH_SECRET, CEPH_UUID_SECRET, CONF, novaComputeConf } from './config.ts';
+import { guestPriority } from './guest-priority.ts';
 import { HOST_SETTINGS_ARGUMENTS, hostSettings } from './host-settings.ts';
 import { computeIdentity } from './identity.ts';
 import {
@@ -95,6 +96,7 @@ export default component({
 function computeResources(ctx: HostContext): readonly Resource[] {
   return [
     ...cephKeys(ctx),
+    ...guestPriority(ctx),
     locks('nova'),
     configFile(ctx, {
       path: CONF,

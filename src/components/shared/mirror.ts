@@ -184,7 +184,7 @@ export function priorityDropIn(ctx: HostContext, name: string, notifies: readonl
 }
 
 /**
- * The same for RabbitMQ and Keystone: after the database, but before their clients, whose retries slow RabbitMQ's start.
+ * The same for RabbitMQ, Keystone and Neutron's API: after the database, but before their clients, whose retries slow RabbitMQ's start.
  * They rank equally, or that start takes the CPU from logins.
  */
 export function beforeClients(cluster: Pick<Cluster, 'services'>): Readonly<Record<string, string>> {
