@@ -46,8 +46,11 @@ it('ranks guests below the services on the pair, but not on further compute host
   expect(dropIn('cmp1')).toBeUndefined();
 });
 
-it("ranks Neutron's API above its clients", () => {
-  expect(filesOf(PRESET, 'srv1')('/etc/systemd/system/neutron-api.service.d/hastack.conf')).toContain('Nice=-5');
+it('raises the priority of the services that an evacuation waits for', () => {
+  const file = filesOf(PRESET, 'srv1');
+  const dropIn = (unit: string) => file(`/etc/systemd/system/${unit}.service.d/hastack.conf`);
+  for (const unit of ['neutron-api', 'cinder-volume', 'nova-compute']) expect(dropIn(unit)).toContain('Nice=-5');
+  expect(dropIn('cinder-backup')).not.toContain('Nice=');
 });
 
 it('leaves volumes where the spec puts them', () => {

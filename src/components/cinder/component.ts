@@ -11,7 +11,7 @@ import { accounts, workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
-import { mirroredUnit, runsWithMirror } from '../shared/mirror.ts';
+import { beforeClients, mirroredUnit, runsWithMirror } from '../shared/mirror.ts';
 import { purgeTimer } from '../oslo/purge.ts';
 import { locks } from '../oslo/sections.ts';
 import { VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';
@@ -160,7 +160,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     wsgiProgram(PROGRAM, `unit:${API}`),
     locks(NAME),
     unitDropIn(ctx, API, wsgiUnit(api)),
-    ...WORKERS.map(({ id }) => unitDropIn(ctx, id, workerUnit())),
+    ...WORKERS.map(({ id }) => workerDropIn(ctx, id)),
     ...(volumeStore(ctx.cluster) === 'lvm'
       ? []
       : [unit(TARGET_DAEMON, { enabled: false, active: false, onChange: 'nothing' })]),
@@ -168,6 +168,13 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       moves(ctx, name) ? mirroredUnit(ctx, name, movingVolumeService.startTimeout) : [unit(name, { group: name })],
     ),
   ];
+}
+
+/** After a failover, instances with volumes stay down until the volume service has started. */
+function workerDropIn(ctx: HostContext, worker: string): Resource {
+  const tree = workerUnit();
+  const priority = moves(ctx, worker) ? beforeClients(ctx.cluster) : {};
+  return unitDropIn(ctx, worker, { ...tree, Service: { ...tree['Service'], ...priority } });
 }
 
 /** The migrations themselves fill volume_types and quota_classes; services has rows once one of them ran. */

@@ -11,6 +11,7 @@ import { mergeOverrides } from '../../formats/overrides.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 import { locks } from '../oslo/sections.ts';
+import { beforeClients } from '../shared/mirror.ts';
 import { REPORTS, timer } from '../shared/timers.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
 import { CEPH_SECRET, CEPH_UUID_SECRET, CONF, novaComputeConf } from './config.ts';
@@ -127,6 +128,8 @@ function computeResources(ctx: HostContext): readonly Resource[] {
           TimeoutStartSec: '300',
           TimeoutStopSec: '65',
           RuntimeDirectoryPreserve: 'yes',
+          // Guests do not inherit this priority: libvirtd starts them.
+          ...beforeClients(ctx.cluster),
         },
       },
       notifies: NOTIFIES,

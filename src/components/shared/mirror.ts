@@ -184,8 +184,8 @@ export function priorityDropIn(ctx: HostContext, name: string, notifies: readonl
 }
 
 /**
- * The same for RabbitMQ, Keystone and Neutron's API: after the database, but before their clients, whose retries slow RabbitMQ's start.
- * They rank equally, or that start takes the CPU from logins.
+ * The same for the services that logins and evacuations wait for: after the database, but before the other clients, whose retries
+ * slow RabbitMQ's start. They rank equally, or that start takes the CPU from logins.
  */
 export function beforeClients(cluster: Pick<Cluster, 'services'>): Readonly<Record<string, string>> {
   return hasMirror(cluster) ? { Nice: '-5' } : {};
