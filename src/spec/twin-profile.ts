@@ -13,7 +13,7 @@ import { optionsFor } from './services.ts';
 import { FEW_PROCESSORS, NO_DISKS } from './services/shared.ts';
 import { twinAddresses } from './twin-addresses.ts';
 import { layLinks, layTuned } from './twin-links.ts';
-import { isCpuBound, slowTimers } from './twin-timers.ts';
+import { CPU_BOUND_DEFAULTS, isCpuBound, slowTimers } from './twin-timers.ts';
 import { layTunnels } from './twin-tunnels.ts';
 
 export interface TwinSettings {
@@ -39,7 +39,7 @@ export function layTwinProfile(cluster: Cluster, settings: TwinSettings): Twinne
   const steps = [
     ...outside,
     layServices,
-    layEvacuations,
+    layCpuBoundDefaults,
     layLinks,
     layTuned,
     layTunnels,
@@ -152,15 +152,17 @@ function layConfig(cluster: Cluster): TwinnedCluster {
   return layLabConfig(laySlowTimers(laid));
 }
 
-/** More evacuations at once would only take CPU time from the guest with the highest priority. */
-function layEvacuations(cluster: Cluster): TwinnedCluster {
-  const options = cluster.services['instance-ha'];
-  if (options === undefined || 'atOnce' in options || !isCpuBound(cluster)) return { cluster, differences: [] };
-  const atOnce = 2;
-  return {
-    cluster: { ...cluster, services: { ...cluster.services, 'instance-ha': { ...options, atOnce } } },
-    differences: [difference('services.instance-ha.atOnce', { real: undefined, twin: atOnce }, FEW_PROCESSORS)],
-  };
+/** A value in the spec wins. */
+function layCpuBoundDefaults(cluster: Cluster): TwinnedCluster {
+  if (!isCpuBound(cluster)) return { cluster, differences: [] };
+  const services = { ...cluster.services };
+  const differences = CPU_BOUND_DEFAULTS.flatMap(([service, option, value]) => {
+    const options = services[service];
+    if (options === undefined || option in options) return [];
+    services[service] = { ...options, [option]: value };
+    return [difference(`services.${service}.${option}`, { real: undefined, twin: value }, FEW_PROCESSORS)];
+  });
+  return { cluster: { ...cluster, services }, differences };
 }
 
 function laySlowTimers(laid: TwinnedCluster): TwinnedCluster {

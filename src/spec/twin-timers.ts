@@ -41,6 +41,13 @@ const FORKING_CHECKS = [
   ['cinder', 'cinder.conf', 'DEFAULT', 'backend_stats_polling_interval', 300],
 ] as const;
 
+/** Service options of the spec, as service, option and value. */
+export const CPU_BOUND_DEFAULTS = [
+  // More evacuations at once would only take CPU time from the guest with the highest priority.
+  ['instance-ha', 'atOnce', 2],
+  ['drbd', 'monitorSeconds', 90],
+] as const;
+
 export function slowTimers(cluster: Cluster): readonly Timer[] {
   return timersOfLayout(cluster).filter(([service]) => service in cluster.services);
 }

@@ -186,6 +186,30 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
       expect(deployment(other).text('keepalived.conf')).toContain('interval 0.5\n');
   });
 
+  it("slows a DRBD pair's service monitors on twins or on request, but not those of DRBD and the link", () => {
+    const spec = readFileSync('examples/two-node-drbd.yaml', 'utf8');
+    const withSeconds = (seconds: number) => spec.replace(/^ {2}drbd:.*\n/m, `$&    monitorSeconds: ${seconds}\n`);
+    const intervals = (cluster: Cluster) => {
+      const xml = deployment(cluster)
+        .told.resources.map((each) => writeXml(each))
+        .join('');
+      return ['keystone', 'mirror-mariadb', 'mirror-nfs-server-address', 'mirror', 'mirror-link'].map(
+        (id) => new RegExp(`id="${id}-monitor[^>]* interval="(\\w+)"`).exec(xml)?.[1],
+      );
+    };
+    const onTwins = (yaml: string) => intervals(layTwinProfile(clusterOf(yaml), {}).cluster);
+    expect(intervals(clusterOf(spec))).toEqual(['20s', '20s', '20s', '10s', '5s']);
+    expect(onTwins(spec)).toEqual(['90s', '90s', '90s', '10s', '5s']);
+    expect(onTwins(withSeconds(30))).toEqual(['30s', '30s', '30s', '10s', '5s']);
+    for (const wrong of [0, 1.5, 601])
+      expect(JSON.stringify(checkSpec(withSeconds(wrong), 'c.yaml'))).toContain('from 1 to 600');
+  });
+
+  it('gives a DRBD pair a smaller IPC buffer', () => {
+    const pair = deployment(clusterOf(readFileSync('examples/two-node-drbd.yaml', 'utf8')));
+    expect(pair.text('hastack-ipc.conf')).toContain('PCMK_ipc_buffer=262144');
+  });
+
   it('checks the APIs that no drill times less often on twins without Pacemaker', () => {
     const real = clusterOf(SPEC.replace('instance-ha: { fencing: watchdog }', ''));
     const slowed = (cluster: Cluster) =>

@@ -105,12 +105,14 @@ function files(ctx: HostContext): readonly Resource[] {
 /**
  * Pacemaker compresses each message above 128 KiB, and three controllers have a CIB of 200. A new DC reads it once for each
  * recorded operation before it fences anything. Takes effect when Pacemaker next starts; /etc/default/pacemaker wins.
+ * Each connection clears three buffers of this size. A DRBD pair's agents connect every few seconds, and its CIB has 160 KiB.
  */
 function ipcBuffer(ctx: HostContext): Resource {
+  const kibibytes = hasMirror(ctx.cluster) ? 256 : 1024;
   return configFile(ctx, {
     path: '/etc/systemd/system/pacemaker.service.d/hastack-ipc.conf',
     format: 'systemd',
-    tree: { Service: { Environment: 'PCMK_ipc_buffer=1048576' } },
+    tree: { Service: { Environment: `PCMK_ipc_buffer=${kibibytes * 1024}` } },
   });
 }
 
@@ -193,7 +195,11 @@ function told(ctx: ClusterContext, units: readonly ManagedUnit[]): readonly Reso
     : watchdogFencing(ctx.cluster, devices.hosts);
   const remotes = remoteNodes(ctx, devices.hosts);
   const mirrored = hasMirror(ctx.cluster)
-    ? [mirrorMarkup(ctx), ...mirroredUnits(ctx).map(unitMarkup), addressesFirst(mirroredUnits(ctx))]
+    ? [
+        mirrorMarkup(ctx),
+        ...mirroredUnits(ctx).map((each) => unitMarkup(ctx, each)),
+        addressesFirst(mirroredUnits(ctx)),
+      ]
     : [];
   return [
     ...requireReady(ctx.cluster),
@@ -204,7 +210,7 @@ function told(ctx: ClusterContext, units: readonly ManagedUnit[]): readonly Reso
         ...watchdogs.resources,
         ...remotes.resources,
         ...mirrored.flatMap(({ resources }) => resources),
-        ...units.map(unitResource),
+        ...units.map((each) => unitResource(ctx, each)),
       ],
       constraints: [
         ...devices.constraints,

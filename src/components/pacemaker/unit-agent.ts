@@ -11,7 +11,7 @@
 // Manual: Open Cluster Framework Resource Agent API 1.1; Pacemaker Explained, "Resource Agents"
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
-import type { ManagedUnit } from '../../model/component.ts';
+import type { ClusterContext, ManagedUnit } from '../../model/component.ts';
 import { pairs } from '../../resources/pacemaker.ts';
 
 export const PROVIDER = 'hastack';
@@ -25,8 +25,13 @@ const LOOK_EVERY = 20;
 /** A database may take a quarter of an hour to stop; systemd ends who takes longer. */
 const STOP_SECONDS = 1800;
 
+/** Each check starts a process, and the primary of a DRBD pair has about 35 of them. */
+export function monitorInterval(ctx: ClusterContext): string {
+  return `${Number(ctx.cluster.services['drbd']?.['monitorSeconds'] ?? LOOK_EVERY)}s`;
+}
+
 /** One of it on each of its hosts. Unless told how many, Pacemaker reckons with one for every compute host too. */
-export function unitResource(unit: ManagedUnit): Markup {
+export function unitResource(ctx: ClusterContext, unit: ManagedUnit): Markup {
   const id = idOf(unit);
   const operation = (action: string, options: Readonly<Record<string, string>>): Markup =>
     markup('op', { id: `${id}-${action}`, name: action, ...options });
@@ -42,7 +47,7 @@ export function unitResource(unit: ManagedUnit): Markup {
         operation('start', { interval: '0s', timeout: '60s' }),
         // A unit that does not stop is shown. Its host is not switched off for it: it serves others.
         operation('stop', { interval: '0s', timeout: `${STOP_SECONDS}s`, 'on-fail': 'block' }),
-        operation('monitor', { interval: `${LOOK_EVERY}s`, timeout: '60s' }),
+        operation('monitor', { interval: monitorInterval(ctx), timeout: '60s' }),
       ]),
     ]),
   ]);

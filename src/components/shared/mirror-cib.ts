@@ -6,7 +6,7 @@ import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import type { ClusterContext, MirroredContribution } from '../../model/component.ts';
 import { pairs } from '../../resources/pacemaker.ts';
-import { AGENTS, PROVIDER } from '../pacemaker/unit-agent.ts';
+import { AGENTS, PROVIDER, monitorInterval } from '../pacemaker/unit-agent.ts';
 import { linkMarkup } from './mirror-link.ts';
 import { attributes, operations } from './mirror-markup.ts';
 import type { Told } from './mirror-markup.ts';
@@ -104,11 +104,11 @@ function files(): Markup {
   ]);
 }
 
-export function unitMarkup(wanted: MirroredContribution): Told {
+export function unitMarkup(ctx: ClusterContext, wanted: MirroredContribution): Told {
   const { unit, after = [], first, startTimeout, stopTimeout } = wanted;
   const id = resourceId(unit);
   const meta = { ...STAY, ...FAILURES, ...(first === true ? FIRST : {}) };
-  const address = addressMarkup(wanted, meta);
+  const address = addressMarkup(ctx, wanted, meta);
   return {
     resources: [
       markup('primitive', { id, class: 'ocf', provider: PROVIDER, type: AGENTS.moving }, [
@@ -117,7 +117,7 @@ export function unitMarkup(wanted: MirroredContribution): Told {
         operations(id, [
           { name: 'start', interval: '0s', timeout: `${startTimeout}s` },
           { name: 'stop', interval: '0s', timeout: `${stopTimeout}s` },
-          { name: 'monitor', interval: '20s', timeout: '60s' },
+          { name: 'monitor', interval: monitorInterval(ctx), timeout: '60s' },
         ]),
       ]),
       ...address.resources,
@@ -136,7 +136,11 @@ export function unitMarkup(wanted: MirroredContribution): Told {
  * It comes last and goes first: clients are never refused, they wait. With the prefix of the network it is a secondary address,
  * so a client on the same server speaks from the server's own, and its connection follows when this one moves.
  */
-function addressMarkup({ unit, address }: MirroredContribution, meta: Readonly<Record<string, string>>): Told {
+function addressMarkup(
+  ctx: ClusterContext,
+  { unit, address }: MirroredContribution,
+  meta: Readonly<Record<string, string>>,
+): Told {
   if (address === undefined) return { resources: [], constraints: [] };
   const id = addressId(unit);
   return {
@@ -147,7 +151,7 @@ function addressMarkup({ unit, address }: MirroredContribution, meta: Readonly<R
         operations(id, [
           { name: 'start', interval: '0s', timeout: '60s' },
           { name: 'stop', interval: '0s', timeout: '60s' },
-          { name: 'monitor', interval: '20s', timeout: '60s' },
+          { name: 'monitor', interval: monitorInterval(ctx), timeout: '60s' },
         ]),
       ]),
     ],

@@ -81,7 +81,7 @@ export function mirrorDropIn(unit: string): string {
 export function runsWithMirror(ctx: ClusterContext, unit: string): readonly Resource[] {
   const wanted = mirroredUnits(ctx).find((each) => each.unit === unit);
   if (wanted === undefined) throw new Error(`no component contributed the unit ${unit}`);
-  return [pacemakerConfiguration({ part: resourceId(unit), properties: {}, ...unitMarkup(wanted) })];
+  return [pacemakerConfiguration({ part: resourceId(unit), properties: {}, ...unitMarkup(ctx, wanted) })];
 }
 
 /** Each comes after those only that are on the mirror too: Galera is not. */

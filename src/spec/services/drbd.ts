@@ -13,6 +13,11 @@ export default service({
       .describe(
         'The empty disk of each server that is mirrored: its path, or a rule that fits one disk. A host may have its own.',
       ),
+    monitorSeconds: value.count
+      .max(600)
+      .meta({ title: 'a whole number from 1 to 600', examples: [60] })
+      .optional()
+      .describe("Seconds between Pacemaker's checks of each service and of the `share` address; 20 unless given."),
     share: value.address
       .optional()
       .describe(
