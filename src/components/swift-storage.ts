@@ -1,6 +1,7 @@
 // Swift's account, container and object servers on every host with disks, with their replicators, auditors, updaters and the
 // expirer. The servers restart one host at a time. They authenticate nobody: only members of the cluster may connect.
 // Manual: https://docs.openstack.org/swift/2025.1/overview_replication.html
+import { ANSWER_TIMEOUT } from '../model/answer-timeout.ts';
 import { component } from '../model/component.ts';
 import type { ClusterContext, HealthCheck, HostContext } from '../model/component.ts';
 import type { MemberGroup } from '../model/member-group.ts';
@@ -101,8 +102,8 @@ function group(ctx: ClusterContext): MemberGroup {
     units: notifying(SERVER_UNITS),
     startTimeout: 120,
     read: (host) => ({
-      text: sh`for url in ${KINDS.map((kind) => healthUrl(ctx, host, kind))}; do curl -s -m 3 -o /dev/null -w '%{http_code} ' "$url" || :; done`,
-      timeout: 15,
+      text: sh`for url in ${KINDS.map((kind) => healthUrl(ctx, host, kind))}; do curl -s -m ${ANSWER_TIMEOUT} -o /dev/null -w '%{http_code} ' "$url" || :; done`,
+      timeout: KINDS.length * ANSWER_TIMEOUT + 10,
     }),
     parse: (_host, output) => ({ trace: false, running: output.trim() === '200 200 200', detail: output.trim() }),
     replica: {

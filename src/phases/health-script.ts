@@ -2,6 +2,7 @@
 // are all asked by one curl, and connections to brokers looked up by one program. Whatever hangs, it ends in time.
 // Prints per check a line `<index> <exit status> <detail>`. Users come first: it runs with low priority.
 // Manual: curl(1) --config, --parallel, --write-out
+import { ANSWER_TIMEOUT } from '../model/answer-timeout.ts';
 import type { AnswerCheck, ConnectedCheck, HealthCheck, ScriptCheck } from '../model/component.ts';
 import { connectedScript } from '../components/oslo/connected.ts';
 import { CA_FILE } from '../components/oslo/sections.ts';
@@ -11,7 +12,6 @@ import { CA_FILE } from '../components/oslo/sections.ts';
  * seconds or so: on a busy host, with all the others beside it, one that answers at once takes seconds to start.
  */
 export const CHECK_TIMEOUT = 25;
-const ANSWER_TIMEOUT = 10;
 /** Seconds that the other checks wait at most for the URLs. On a host with one CPU they would starve the services that are asked. */
 const HEAD_START = 3;
 

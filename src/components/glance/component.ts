@@ -4,6 +4,7 @@
 // Manual: https://docs.openstack.org/glance/2025.1/admin/
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import { managedHeader } from '../../formats/managed-header.ts';
+import { ANSWER_TIMEOUT } from '../../model/answer-timeout.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
@@ -133,7 +134,7 @@ function group(ctx: ClusterContext): MemberGroup {
 }
 
 function answers(address: string): string {
-  return `curl -sf -m 5 -o /dev/null http://${address}:${PORT}${HEALTH_PATH}`;
+  return `curl -sf -m ${ANSWER_TIMEOUT} -o /dev/null http://${address}:${PORT}${HEALTH_PATH}`;
 }
 
 function hostResources(ctx: HostContext): readonly Resource[] {

@@ -1,6 +1,7 @@
 // API services behind HAProxy as a member group: any of them may serve, so they restart one at a time, after
 // HAProxy has stopped sending them requests. Nothing is formed and nothing has a trace.
 // Manual: HAProxy management guide, "set server ... state".
+import { ANSWER_TIMEOUT } from '../../model/answer-timeout.ts';
 import type { ClusterContext, EndpointContribution, HealthCheck, HostContext } from '../../model/component.ts';
 import type { MemberGroup, MemberStep } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -43,7 +44,7 @@ export function apiGroup(ctx: ClusterContext, options: ApiGroupOptions): MemberG
     kind: 'stateless',
     units: [`unit:${options.unit}`],
     startTimeout: API_START_TIMEOUT,
-    read: (host) => ({ text: readScript(ctx, options, host), timeout: 10 }),
+    read: (host) => ({ text: readScript(ctx, options, host), timeout: ANSWER_TIMEOUT + 10 }),
     parse: (_host, output) => {
       const detail = output.trim();
       return { trace: false, running: detail === 'active 200', detail };
@@ -59,7 +60,7 @@ function readScript(ctx: ClusterContext, options: ApiGroupOptions, host: string)
   const url = `http://${address}:${options.endpoint.backendPort ?? options.endpoint.port}${options.healthPath}`;
   return [
     sh`state=$(systemctl is-active ${options.unit} || true)`,
-    sh`code=$(curl -s -m 3 -o /dev/null -w '%{http_code}' ${url} || true)`,
+    sh`code=$(curl -s -m ${ANSWER_TIMEOUT} -o /dev/null -w '%{http_code}' ${url} || true)`,
     'echo "$state $code"',
   ].join('\n');
 }
