@@ -36,10 +36,15 @@ const SLOW_TIMERS = [
 /** Each of these checks starts processes, which is slow on the twins of a DRBD pair: they have their own kernel. */
 const FORKING_CHECKS = [
   ['keepalived', 'keepalived.conf', 'vrrp_script haproxy', 'interval', 2],
+  // With 1 s both servers drop the VIPs while one of them boots.
+  ['keepalived', 'keepalived.conf', 'vrrp_script haproxy', 'timeout', 4],
   ['nova', 'haproxy.cfg', 'backend nova-novncproxy', 'default-server', 'inter 60s fastinter 9s downinter 9s'],
   ['nova', 'haproxy.cfg', 'backend nova-novncproxy', 'timeout check', '30s'],
   ['cinder', 'cinder.conf', 'DEFAULT', 'backend_stats_polling_interval', 300],
 ] as const;
+
+/** A crashed primary resyncs its activity log, 4 MiB per extent. At 8 MB/s, the default of 1237 takes twins 10 minutes. */
+const SHORT_RESYNC = ['drbd', 'drbd.conf', 'disk', 'al-extents', 127] as const;
 
 /** Service options of the spec, as service, option and value. */
 export const CPU_BOUND_DEFAULTS = [
@@ -53,7 +58,8 @@ export function slowTimers(cluster: Cluster): readonly Timer[] {
 }
 
 function timersOfLayout(cluster: Cluster): readonly Timer[] {
-  if (isCpuBound(cluster)) return 'drbd' in cluster.services ? [...SLOW_TIMERS, ...FORKING_CHECKS] : SLOW_TIMERS;
+  if (isCpuBound(cluster))
+    return 'drbd' in cluster.services ? [...SLOW_TIMERS, ...FORKING_CHECKS, SHORT_RESYNC] : SLOW_TIMERS;
   return hasThreeNovaControllers(cluster) ? RARE_CHECKS : [];
 }
 

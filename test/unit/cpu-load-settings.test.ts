@@ -52,6 +52,27 @@ describe('apply', () => {
       expect(JSON.stringify(checkSpec(withSeconds(wrong), 'c.yaml'))).toContain('from 1 to 600');
   });
 
+  it("lets the VIP check wait longer on a DRBD pair's twins, and limits their resync", () => {
+    const pair = clusterOf(readFileSync('examples/two-node-drbd.yaml', 'utf8'));
+    const twins = deployment(layTwinProfile(pair, {}).cluster);
+    expect(twins.text('keepalived.conf')).toContain('timeout 4\n');
+    expect(twins.text('check-haproxy')).toContain('read -r -t 4 ');
+    expect(twins.text('mirror.res')).toContain('al-extents 127;');
+    const real = deployment(pair);
+    expect(real.text('check-haproxy')).toContain('read -r -t 1 ');
+    expect(real.text('mirror.res')).not.toContain('al-extents');
+  });
+
+  it.each([
+    ['vrrp_script haproxy', 2.5, 2.5],
+    ['vrrp_script', 3, 3],
+    // `read -t 0` reads nothing, so no host would hold the VIP.
+    ['vrrp_script haproxy', 0, 1],
+  ])('with a %s timeout of %d s, the VIP check waits %d s', (section, timeout, waits) => {
+    const spec = `${SPEC}config: { keepalived.conf: { ${section}: { timeout: ${timeout} } } }\n`;
+    expect(deployment(clusterOf(spec)).text('check-haproxy')).toContain(`read -r -t ${waits} `);
+  });
+
   it('gives a DRBD pair a smaller IPC buffer', () => {
     const pair = deployment(clusterOf(readFileSync('examples/two-node-drbd.yaml', 'utf8')));
     expect(pair.text('hastack-ipc.conf')).toContain('PCMK_ipc_buffer=262144');

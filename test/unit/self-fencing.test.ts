@@ -118,6 +118,10 @@ timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ri
     expect(text('hastack-instance-ha.conf')).toContain('ExecStartPre=+');
   });
 
+  it('keeps libvirtd running without a client', () => {
+    expect(text('libvirtd.service.d/hastack.conf')).toMatch(/^Environment="?LIBVIRTD_ARGS="?$/m);
+  });
+
   it('has a host leave Pacemaker for its maintenance', () => {
     expect(hostLeaves(ctx, 'srv2')?.text).toContain('systemctl stop pacemaker');
   });

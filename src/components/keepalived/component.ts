@@ -12,6 +12,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { beforeOtherWork } from '../shared/mirror.ts';
+import { VIP_CHECK, vipCheckTimers } from '../shared/vip-check.ts';
 import { DEAF_STATUS, LEAVE_PATH, checkPath, keepalivedNodes, vipsOn } from './config.ts';
 import { keepalivedFailure } from './failure.ts';
 import { keepalivedRecovery } from './recovery.ts';
@@ -42,17 +43,25 @@ export default component({
 /** Keepalived itself shows when it has left them: a reload is over some time after systemd says so. */
 const FORMER_SCRIPTS = '/usr/local/lib/hastack';
 
+/** Waits for the status line as long as Keepalived waits for the script. */
+function readStatus(ctx: HostContext, service: string): string {
+  const seconds = Math.max(VIP_CHECK.timeout, vipCheckTimers(ctx, service).timeout);
+  return `read -r -t ${seconds} _ status _ <&3 || exit 1`;
+}
+
 /** Runs twice a second on every control host: curl would cost four times the CPU (measured: 16 ms against 4 ms). */
-const CHECK_SCRIPT = `#!/bin/bash
+function haproxyScript(ctx: HostContext): string {
+  return `#!/bin/bash
 # Written by hastack. A frozen HAProxy accepts connections and answers nothing: so ask it.
 # Whoever runs this needs the copies no more that earlier versions kept elsewhere.
 [ ! -e ${FORMER_SCRIPTS}/leave-vip ] || rm -f ${FORMER_SCRIPTS}/check-haproxy ${FORMER_SCRIPTS}/leave-vip
 exec 2>/dev/null 3<>/dev/tcp/127.0.0.1/8404 || exit 1
 printf 'GET /alive HTTP/1.0\\r\\n\\r\\n' >&3
-read -r -t 1 _ status _ <&3 || exit 1
+${readStatus(ctx, 'haproxy')}
 [ "$status" != 503 ] || exit ${DEAF_STATUS}
 [ "$status" = 200 ]
 `;
+}
 
 /** What the balancers would ask this host, which answers at the VIP itself. */
 function serviceScript(ctx: HostContext, service: string): string {
@@ -62,14 +71,14 @@ function serviceScript(ctx: HostContext, service: string): string {
 # Written by hastack. Whether this host may hold the VIP of ${service}.
 exec 2>/dev/null 3<>/dev/tcp/${ctx.address('internal')}/${check.port} || exit 1
 printf 'GET ${check.path} HTTP/1.0\\r\\n\\r\\n' >&3
-read -r -t 1 _ status _ <&3 || exit 1
+${readStatus(ctx, service)}
 [ "$status" = ${check.expect} ]
 `;
 }
 
 function checkScripts(ctx: HostContext): readonly Resource[] {
   const contents = vipsOn(ctx).map((vip) => {
-    const content = vip.service === undefined ? CHECK_SCRIPT : serviceScript(ctx, vip.service);
+    const content = vip.service === undefined ? haproxyScript(ctx) : serviceScript(ctx, vip.service);
     return [checkPath(vip), content] as const;
   });
   return [...new Map(contents)].map(([path, content]) => file({ path, content, mode: '0755' }));

@@ -37,6 +37,12 @@ export function libvirtFiles(ctx: HostContext): readonly Resource[] {
       notifies: LIBVIRTD,
     }),
     configFile(ctx, { path: '/etc/libvirt/qemu.conf', format: 'libvirt', tree: QEMU_CONF, notifies: LIBVIRTD }),
+    configFile(ctx, {
+      path: '/etc/systemd/system/libvirtd.service.d/hastack.conf',
+      format: 'systemd',
+      // With the packaged `--timeout 120` it exits while nova-compute is held back, which Pacemaker counts as a failure.
+      tree: { Service: { Environment: 'LIBVIRTD_ARGS=' } },
+    }),
     ...socketDropIns(ctx),
     ...clientTls(),
     ...qemuTls(),

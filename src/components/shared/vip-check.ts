@@ -7,12 +7,15 @@ import type { TimerContext } from './timers.ts';
 /** Seconds, and numbers of checks. */
 export const VIP_CHECK = { interval: 0.5, timeout: 1, fall: 2, rise: 2 } as const;
 
-/** Of one `vrrp_script`, with what the spec changes in it. */
+/** Of one `vrrp_script`, with what the spec changes in it or in all of them. */
 export function vipCheckTimers(
   ctx: TimerContext,
   script: string,
 ): Omit<Record<keyof typeof VIP_CHECK, number>, 'rise'> {
   const read = (option: 'interval' | 'timeout' | 'fall'): number =>
-    timer(ctx, { file: 'keepalived.conf', section: `vrrp_script ${script}`, option }, VIP_CHECK[option]);
+    ['vrrp_script', `vrrp_script ${script}`].reduce<number>(
+      (value, section) => timer(ctx, { file: 'keepalived.conf', section, option }, value),
+      VIP_CHECK[option],
+    );
   return { interval: read('interval'), timeout: read('timeout'), fall: read('fall') };
 }
