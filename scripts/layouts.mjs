@@ -14,6 +14,7 @@ import { machine, versions } from '../bench/lib/machine.mjs';
 import { fingerprint } from './layouts/fingerprint.mjs';
 import { LAYOUTS, specText } from './layouts/layouts.mjs';
 import { pageText } from './layouts/page.mjs';
+import { progressPrinter } from './layouts/progress.mjs';
 import { resultOf } from './layouts/result.mjs';
 
 const RESULTS = 'campaigns/layouts';
@@ -120,20 +121,17 @@ async function rehearse(layout, keep) {
   process.on('SIGTERM', forward).on('SIGINT', wait);
   const ended = new Promise((done, fail) => child.on('close', (code) => done(code)).on('error', fail));
   const events = [];
+  const printProgress = progressPrinter(layout.name);
   for await (const line of createInterface({ input: child.stdout })) {
     appendFileSync(log, `${line}\n`);
     const event = JSON.parse(line);
     events.push(event);
-    if (event.event === 'step-finished') console.log(stepText(layout, event));
+    printProgress(event);
   }
   const code = await ended;
   process.off('SIGTERM', forward).off('SIGINT', wait);
   if (code === null || code === INTERRUPTED) return undefined;
   return { ...start, ...resultOf(events, reportOf(events)), machine: machine(), hastack: versions() };
-}
-
-function stepText({ name: layout }, { name, ok, seconds, detail = '' }) {
-  return `${layout}: ${ok ? '✓' : '✗'} ${name} ${Math.round(seconds)} s${detail === '' ? '' : `: ${detail}`}`;
 }
 
 /** The events name the page for people; the same for programs is beside it. */

@@ -10,9 +10,10 @@ export function pageText(results) {
     '',
     'The rehearsal results behind the [measurements](measurements.md). `npm run layouts` deploys each layout to twins, runs `verify`,',
     'checks that a second plan is empty, and drills the failures that the layout is designed to survive.',
+    'Each result holds for the commit in its row; the command repeats a layout whose source or spec has changed since.',
     '',
-    '| Layout | Deployed in | `verify` | Plan afterwards | Drills passed | Rehearsed |',
-    '|---|--:|---|---|--:|---|',
+    '| Layout | Deployed in | `verify` | Plan afterwards | Drills passed | Rehearsed | Commit |',
+    '|---|--:|---|---|--:|---|---|',
     ...LAYOUTS.map((layout) => overviewRow(layout, results.get(layout.name))),
     '',
     'Seconds in the tables below are the longest time in which no request succeeded; for log-ins and writes the longest time',
@@ -24,7 +25,7 @@ export function pageText(results) {
 
 function overviewRow({ name }, result) {
   const link = `[${name}](#${name})`;
-  if (result === undefined) return `| ${link} | | | | | not yet |`;
+  if (result === undefined) return `| ${link} | | | | | not yet | |`;
   const step = (wanted) => result.steps.find((each) => each.name === wanted);
   const passed = result.drills.filter(({ verdict }) => verdict === 'pass').length;
   return [
@@ -33,7 +34,8 @@ function overviewRow({ name }, result) {
     word(step('verify'), 'passed'),
     word(step('plan'), 'empty'),
     result.drills.length === 0 ? word(step('drill'), '') : `${passed} of ${result.drills.length}`,
-    `${result.startedAt.slice(0, 10)} |`,
+    result.startedAt.slice(0, 10),
+    `${result.hastack.commit} |`,
   ].join(' | ');
 }
 
@@ -54,7 +56,7 @@ function section(layout, result) {
     ...head,
     ...(failure === undefined ? [] : [`**Failed**: ${cell(failure)}`, '']),
     ...(result.drills.length === 0 ? [] : [...drillTable(result.drills), '']),
-    `Rehearsed on ${result.startedAt.slice(0, 10)} in ${duration(result.seconds)}, ${machine.cores} cores (${machine.processor}) and ${Math.round(machine.memoryMiB / 1024)} GiB, hastack ${hastack.hastack} (${hastack.commit}).`,
+    `Rehearsed on ${result.startedAt.slice(0, 10)} in ${duration(result.seconds)}, ${machine.cores} cores (${machine.processor}) and ${Math.round(machine.memoryMiB / 1024)} GiB, hastack ${hastack.hastack}.`,
     ...(Object.keys(versions).length === 0 ? [] : [`${versionText(versions)}.`]),
     '',
   ];

@@ -39,7 +39,8 @@ beforeEach(() => {
 /** Every call is noted; `fail` and `kill` say what becomes of the rehearsal of a layout. */
 function answer({ fail = '', kill = '' } = {}): void {
   const step = (name: string, seconds: number, ok = true) => ({ event: 'step-finished', name, ok, seconds });
-  const both = [step('lab up', 20), step('apply', 301.4), step('verify: log in', 1)];
+  const notes = ['installing Debian', 'unpacked 5 packages'].map((message) => ({ event: 'note', message }));
+  const both = [...notes, step('lab up', 20), step('apply', 301.4), step('verify: log in', 1)];
   const end = { event: 'run-finished', runId: 'r', changed: 900, seconds: 1000 };
   const failure = { event: 'failed', code: 'refused', message: 'volume: no | answer', hint: '' };
   const good = [...both, step('verify', 60), step('plan', 2), { ...end, ok: true, report: 'report.html' }];
@@ -108,13 +109,21 @@ describe('npm run layouts', () => {
     await layouts('ceph');
     const page = read(PAGE);
     expect(page).toMatch(/\| \[ceph\]\(#ceph\) \| 5 min 1 s \| passed \| empty \| \d of \d \| \d{4}-\d\d-\d\d \|/);
-    expect(page).toContain('| [split-plane](#split-plane) | | | | | not yet |');
+    expect(page).toContain('| [split-plane](#split-plane) | | | | | not yet | |');
+    expect(page).toContain(` | ${JSON.parse(read('campaigns/layouts/ceph.json')).hastack.commit} |\n`);
     const [drill] = REPORT.drills;
     const [probe] = drill?.probes ?? [];
     const predicted = `${probe?.predicted?.low.toFixed(1)} to ${probe?.predicted?.high.toFixed(1)}`;
     const row = `${probe?.name} | ${predicted} | ${probe?.measuredSeconds.toFixed(1)} | 0 | ${drill?.verdict} |`;
     expect(page).toContain(`| ${drill?.name} | ctl1 | ${row}`);
     expect(page).toContain('Rehearsed on');
+  });
+
+  it('prints every step, and activity only when nothing was printed recently', async () => {
+    answer();
+    expect((await layouts('ceph')).out).toContain(
+      'ceph: … installing Debian\nceph: ✓ lab up 20 s\nceph: ✓ apply 301 s\n',
+    );
   });
 
   it('goes on after a kill, repeats what failed, and leaves alone what passed', { timeout: 120_000 }, async () => {
