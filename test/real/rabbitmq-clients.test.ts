@@ -47,6 +47,16 @@ it.skipIf(TWINS === undefined)('a consumer leaves a frozen broker', { timeout: 1
   expect(await log('stock')).not.toMatch(MOVED);
 });
 
+it.skipIf(TWINS === undefined)('a client skips a removed broker', { timeout: 10 * MINUTES }, async () => {
+  await installListener('rpc-listener.py');
+  // As with a removed host, nothing answers there and no certificate names it.
+  await on('ctl1', "sed -i 's/@10.10.10.13:5671/@127.0.0.9:1/' /run/rpc-listener.conf");
+  const output = async (python: string) =>
+    on('ctl1', `setsid -w timeout 15 ${python} /run/rpc-listener.py 2>&1 || true`);
+  expect(await output('python3')).toContain('listening');
+  expect(await output(STOCK_PYTHON)).toContain("certificate is not valid for '127.0.0.9'");
+});
+
 /** On ctl1, with a temporary account and ctl3 as its first broker. */
 async function installListener(file: string): Promise<void> {
   await healthy();

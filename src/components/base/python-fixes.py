@@ -70,6 +70,23 @@ def fix_kombu(module: ModuleType) -> None:
     module.Connection._ensure_connection = wrapper
 
 
+def fix_broker_name(module: ModuleType) -> None:
+    """Verifies each broker's certificate against that broker's own address.
+
+    Kombu 5.5 stores the first broker's address in the TLS options and expects it of every later broker. Once that
+    host has been removed, no certificate names it, and the client can never reconnect.
+    """
+    establish = module.Transport.establish_connection
+
+    def wrapper(transport: Any) -> object:
+        # A switch to another broker restores the original options, so those must stay unchanged.
+        if isinstance(transport.client.ssl, dict):
+            transport.client.ssl = dict(transport.client.ssl)
+        return establish(transport)
+
+    module.Transport.establish_connection = wrapper
+
+
 def fix_queue_deletion(module: ModuleType) -> None:
     """Makes oslo.messaging retry instead of deleting a quorum queue or stream that merely lacks a leader.
 
@@ -118,7 +135,12 @@ def fix_queue_deletion(module: ModuleType) -> None:
     module.Queue.delete = delete_if_broken
 
 
-FIXES = {"ssl": fix_ssl, "kombu.connection": fix_kombu, "kombu.entity": fix_queue_deletion}
+FIXES = {
+    "ssl": fix_ssl,
+    "kombu.connection": fix_kombu,
+    "kombu.transport.pyamqp": fix_broker_name,
+    "kombu.entity": fix_queue_deletion,
+}
 
 
 class Loader(SourceFileLoader):
