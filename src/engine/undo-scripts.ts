@@ -82,7 +82,7 @@ ${put(`${DIRECTORY}/run`, RUN)}
 ${put(`/etc/systemd/system/${UNIT}.service`, SERVICE)}
 ${put(`/etc/systemd/system/${UNIT}.timer`, TIMER)}
 [ "$changed" = no ] || systemctl daemon-reload
-systemctl --quiet is-enabled ${UNIT}.service || systemctl --quiet enable ${UNIT}.service
+[ "$(systemctl is-enabled ${UNIT}.service)" = enabled ] || systemctl --quiet enable ${UNIT}.service
 ${startTimer()}
 systemctl --no-warn stop ${UNIT}.service
 ssh_connection >${DIRECTORY}/connection

@@ -3,6 +3,7 @@
 The first file that matches a link counts, so ours hide those of netplan (10-netplan-*) and of the operator.
 Manuals: systemd.network(5), systemd.netdev(5), networkd.conf(5).
 """
+import subprocess
 from pathlib import Path
 
 from files import Texts
@@ -90,7 +91,9 @@ def text(*lines: str) -> str:
 
 
 def is_enabled() -> bool:
-    return succeeds("systemctl", "--quiet", "is-enabled", SERVICE)
+    """The exit status is 0 for enabled-runtime too, which netplan's generator makes only while netplan has files."""
+    asked = subprocess.run(["systemctl", "is-enabled", SERVICE], capture_output=True, text=True, timeout=40)
+    return asked.stdout.strip() == "enabled"
 
 
 def is_active() -> bool:

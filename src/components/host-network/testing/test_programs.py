@@ -1,5 +1,7 @@
 """The decisions of the host program. test/real/bonds.test.ts runs it against the kernel and systemd-networkd."""
 import contextlib
+import os
+import shutil
 import tempfile
 import unittest
 from dataclasses import asdict, replace
@@ -168,6 +170,23 @@ class OnHost(unittest.TestCase):
                               f"{self.root}/a/x.cfg": f"source {self.root}/interfaces\n", f"{self.root}/b/y": ""}
         files.write(texts)
         self.assertEqual(ifupdown.texts(f"{self.root}/interfaces"), texts)
+
+    def test_netplan_does_not_count_as_enabled_and_the_rollback_leaves_its_link(self) -> None:
+        unit = self.root / "usr/lib/systemd/system" / networkd.SERVICE
+        systemctl = self.root / "systemctl"
+        files.write({str(unit): "[Install]\nWantedBy=multi-user.target\n",
+                     str(systemctl): f'#!/bin/sh\nexec {shutil.which("systemctl")} --root={self.root} "$@"\n'})
+        systemctl.chmod(0o755)
+        self.enterContext(mock.patch.dict(os.environ, PATH=str(self.root)))
+        self.enterContext(mock.patch.object(networkd, "is_active", return_value=False))
+        generated = self.root / "run/systemd/generator/multi-user.target.wants" / networkd.SERVICE
+        generated.parent.mkdir(parents=True)
+        generated.symlink_to(f"/{unit.relative_to(self.root)}")
+        before = networkd.is_enabled()
+        networkd.enable()
+        self.assertEqual(links.run("systemctl", "is-enabled", networkd.SERVICE), "enabled\n")
+        networkd.restore(enabled=before, active=True)
+        self.assertEqual(links.run("systemctl", "is-enabled", networkd.SERVICE), "enabled-runtime\n")
 
     def test_who_must_answer(self) -> None:
         first = peers.Network("data", "bond0.20", 9000, ["a", "b"], follows=False)
