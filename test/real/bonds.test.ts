@@ -14,6 +14,8 @@ import { ROOT, TestCloud } from './support/test-cloud.ts';
 import { soon } from './support/twin-cloud.ts';
 
 const HOSTS = ['srv1', 'srv2', 'srv3'];
+/** The `hwaddress` of srv1's first NIC. */
+const MAC = '02:00:00:81:01:0b';
 const NETWORK_CHECKS = /^host\.(network-interface|network-path|mtu|way-in|vip-in-use|router-id)$/;
 
 let cloud: TestCloud;
@@ -60,6 +62,7 @@ async function expectLinks(host: string): Promise<void> {
     new RegExp(`mtu 1400 .*802.1Q id 20 .*inet 10.81.20.${number}/24`, 's'),
   );
   expect(await on(host, `ip -o address show to 10.81.1.${number} | awk '{ print $2 }'`)).toBe('hostbr0');
+  if (host === 'srv1') expect(await on(host, 'cat /sys/class/net/hostbr0/address')).toBe(MAC);
   // The gateway that ifupdown had, and the lab's route to the BMCs.
   expect(await on(host, 'ip route show via 10.81.1.254')).toMatch(
     host === 'srv1' ? /^default dev hostbr0 / : /^198.18.0.0\/24 dev hostbr0 /,
@@ -116,7 +119,7 @@ async function expectUndone(): Promise<void> {
 
 const AS_INSTALLED = `apt-get -o Acquire::http::Proxy="$proxy" update >&2
 DEBIAN_FRONTEND=noninteractive apt-get -o Acquire::http::Proxy="$proxy" install -y --no-install-recommends ifupdown >&2
-printf 'auto lo eno1\\niface lo inet loopback\\niface eno1 inet static\\n address 10.81.1.11/24\\n gateway 10.81.1.254\\n' >/etc/network/interfaces
+printf 'auto lo eno1\\niface lo inet loopback\\niface eno1 inet static\\n address 10.81.1.11/24\\n gateway 10.81.1.254\\n hwaddress ${MAC}\\n' >/etc/network/interfaces
 rm /etc/systemd/network/10-*.network
 systemctl disable systemd-networkd.service
 sync`;

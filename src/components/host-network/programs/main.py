@@ -96,6 +96,7 @@ def apply(settings: dict[str, Any]) -> None:
         obstacles.check_switch(change.live, settings["switchPorts"])
         kept = routes.read(change.scope)
         texts = change.texts | routes.texts(kept, change.wanted)
+        texts |= ifupdown.carried(change.scope, change.wanted, change.live)
     except Failed as error:
         raise Failed(f"the network was not changed: {error}") from error
     snapshot = rollback.load()

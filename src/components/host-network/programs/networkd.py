@@ -13,6 +13,7 @@ DIRECTORY = Path("/etc/systemd/network")
 PREFIX = "05-hastack-"
 # Of a NIC that has left the spec: its former file would give it its former address again.
 RELEASED = "06-hastack-released-"
+MAC_FILE = "mac.conf"
 SETTINGS = "/etc/systemd/networkd.conf.d/60-hastack.conf"
 SERVICE = "systemd-networkd.service"
 SOCKET = "systemd-networkd.socket"
@@ -30,7 +31,7 @@ def managed() -> set[str]:
 
 
 def own_paths() -> list[str]:
-    """Without the routes."""
+    """Without the drop-ins."""
     found = [*DIRECTORY.glob(f"{PREFIX}*"), *DIRECTORY.glob(f"{RELEASED}*")]
     return [SETTINGS, *(str(path) for path in found if path.is_file())]
 
@@ -84,6 +85,16 @@ def mac_below(name: str, wanted: Links, live: Links) -> str | None:
         return live[name].mac if name in live else None
     below = [str(link.lower)] if link.kind == "vlan" else [each.name for each in wanted.values() if each.master == name]
     return next(filter(None, (mac_below(each, wanted, live) for each in below)), None)
+
+
+def mac_file(name: str, mac: str) -> Texts:
+    """Host state like the routes: written once, and then the operator's."""
+    header = "# The hwaddress that this NIC had in /etc/network/interfaces. You may edit it.\n"
+    return {f"{path_of(name)}.d/{MAC_FILE}": f"{header}[Link]\nMACAddress={mac}\n"}
+
+
+def mac_paths() -> list[str]:
+    return [str(path) for path in DIRECTORY.glob(f"{PREFIX}*.network.d/{MAC_FILE}")]
 
 
 def text(*lines: str) -> str:

@@ -23,7 +23,7 @@ ROUNDS = 8
 def keep(scope: set[str], vips: list[str], neighbours: list[str]) -> None:
     """Of all links: a second run may change others before the first was rolled back."""
     live = links.read(vips)
-    paths = [*networkd.own_paths(), *routes.paths(), ifupdown.RESOLVERS, arp.FILE]
+    paths = [*written_paths(), ifupdown.RESOLVERS, arp.FILE]
     gateways = [route["gateway"] for route in routes.read(scope) if "gateway" in route]
     snapshot = {
         # The links that may differ from the snapshot: none until a change begins, and none once it is rolled back.
@@ -41,6 +41,10 @@ def keep(scope: set[str], vips: list[str], neighbours: list[str]) -> None:
     save(snapshot)
 
 
+def written_paths() -> list[str]:
+    return networkd.own_paths() + networkd.mac_paths() + routes.paths()
+
+
 def save(snapshot: Snapshot) -> None:
     files.write({NAME: json.dumps(snapshot)})
 
@@ -56,7 +60,7 @@ def restore() -> None:
     if not scope:
         return
     before = {name: link for name, link in links.named(snapshot["links"]).items() if name in scope}
-    files.write(dict.fromkeys(networkd.own_paths() + routes.paths()) | snapshot["files"])
+    files.write(dict.fromkeys(written_paths()) | snapshot["files"])
     links.clear(before, scope, snapshot["vips"])
     networkd.restore(**snapshot["networkd"])
     # Until then systemd-networkd went by the other files, and may have put something back.

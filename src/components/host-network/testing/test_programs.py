@@ -165,6 +165,37 @@ class OnHost(unittest.TestCase):
         self.assertEqual(ifupdown.without(retired, {"eno1"}), retired)
         self.assertEqual(ifupdown.without(text, {"eno2"}), text)
 
+    def test_a_keyword_without_an_argument_does_not_end_a_stanza(self) -> None:
+        retired = ifupdown.without("iface eno2 inet dhcp\niface eno1 inet static\n auto\n mtu 9000\n", {"eno1"})
+        self.assertEqual([line for line in retired.splitlines() if not line.startswith(ifupdown.MARK)],
+                         ["iface eno2 inet dhcp"])
+
+    def carried(self, text: str, wanted: Links) -> files.Texts:
+        with mock.patch.multiple(ifupdown, texts=lambda: {"interfaces": text}, raised=lambda _: ["eno1=home"]):
+            return ifupdown.carried({*wanted, "eno1.20"}, wanted, INSTALLED)
+
+    def test_options_that_the_spec_replaces_and_other_stanzas_are_no_obstacle(self) -> None:
+        self.assertEqual(self.carried(
+            "allow-hotplug eno1\niface eno1 inet static\n address 10.1.0.11/24\n gateway 10.1.0.1\n # up a\n"
+            " dns-nameservers 10.1.0.1\n dns-search a\niface eno1 inet6 auto\n"
+            "iface bond0 inet manual\n bond_mode 1\n hwaddress 02:00:00:00:00:01\n"
+            "iface eno3 inet dhcp\n up a\niface eno4 inherits eno3\n", bonded()), {})
+
+    def test_an_option_that_would_be_lost_is_refused(self) -> None:
+        for text, message in [
+            ("iface eno1 inet manual\n mtu \\\n 1500\n\n post-up ethtool", "interfaces:5: the option post-up of eno1"),
+            ("iface home inet dhcp\n wpa-ssid a", "interfaces:2: the option wpa-ssid of eno1"),
+            ("mapping eno1\n script a", "interfaces:2: the option script of eno1"),
+            ("iface eno1 inet dhcp\niface eno3 inet dhcp inherits eno1", "interfaces:2: eno3 inherits from eno1"),
+            ("iface base inet dhcp\n up a\niface eno1 inherits base", "interfaces:3: eno1 inherits from base"),
+            ("iface eno1 inet dhcp\n hwaddress random", "interfaces:2: hwaddress random of eno1 would be lost"),
+            ("iface eno2 inet manual\n hwaddress 02:00:00:00:00:02", "bond0 will use 02:00:00:00:00:01"),
+            ("iface bond0 inet manual\n hwaddress 02:00:00:00:00:07", "bond0 will use 02:00:00:00:00:01"),
+            ("iface eno1.20 inet manual\n hwaddress 02:00:00:00:00:07", "eno1.20 is replaced"),
+        ]:
+            with self.subTest(text), self.assertRaisesRegex(Failed, message):
+                self.carried(text, bonded())
+
     def test_included_files_are_found(self) -> None:
         texts: files.Texts = {f"{self.root}/interfaces": "source a/*.cfg\nsource-directory b\n",
                               f"{self.root}/a/x.cfg": f"source {self.root}/interfaces\n", f"{self.root}/b/y": ""}
@@ -252,6 +283,28 @@ class CutShort(unittest.TestCase):
         self.assertEqual(self.state(), ("", "1", True, []))
         main.apply(self.settings)
         self.assertEqual(self.state(), ("nameserver 10.1.0.1\n", "1", True, []))
+
+    def with_stanza(self, option: str) -> Path:
+        path = Path("interfaces").resolve()
+        path.write_text(f"iface eno1 inet dhcp\n {option}\n")
+        self.enterContext(mock.patch.object(ifupdown, "texts", lambda: {str(path): path.read_text()}))
+        rollback.keep({"eno1"}, [], [])
+        self.kills = 0
+        return path
+
+    def test_a_hwaddress_is_carried_over_and_rolled_back(self) -> None:
+        path, drop_in = self.with_stanza("hwaddress ether 02:00:00:00:00:01"), Path("05-hastack-eno1.network.d")
+        main.apply(self.settings)
+        self.assertIn("[Link]\nMACAddress=02:00:00:00:00:01\n", (drop_in / "mac.conf").read_text())
+        self.assertEqual(main.Change(self.settings).additions(), [])
+        rollback.restore()
+        self.assertEqual((drop_in.exists(), ifupdown.MARK in path.read_text()), (False, False))
+
+    def test_a_refused_option_changes_nothing(self) -> None:
+        path, before = self.with_stanza("up true"), (self.state(), sorted(Path().iterdir()))
+        with self.assertRaisesRegex(Failed, f"the network was not changed: {path}:2: the option up"):
+            main.apply(self.settings)
+        self.assertEqual((self.state(), sorted(Path().iterdir())), before)
 
     def test_the_rollback_runs_once(self) -> None:
         self.assertRaises(Killed, main.apply, self.settings)
