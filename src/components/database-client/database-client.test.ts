@@ -99,7 +99,7 @@ describe('clients of Galera', () => {
 
   it("check Nova's reports as members do", () => {
     const made = cloud(APART);
-    expect(reportsHealth(hostContext(made, made.cluster.hosts[0] ?? expect.unreachable()))).toHaveLength(1);
+    expect(reportsHealth(hostContext(made, made.cluster.hosts[0] ?? expect.unreachable()))).toHaveLength(2);
   });
 });
 
