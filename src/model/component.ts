@@ -347,6 +347,8 @@ export interface Component {
   readonly replacement?: (ctx: ClusterContext, host: string) => Recovery;
   /** What `host remove` does for it, besides stopping its units. */
   readonly departure?: (ctx: ClusterContext, leaving: Leaving) => Departure;
+  /** Its data stays on a host that the spec takes it from, so `departure` is asked of every removed host. */
+  readonly leavesData?: true;
   readonly hosted?: Hosted;
   /** What of it belongs into a backup of the cluster, and how it is brought back. */
   readonly backup?: (ctx: ClusterContext) => Backup;
@@ -385,7 +387,7 @@ interface CheckAbout {
    * where a restart interrupts nothing but requests.
    */
   readonly restarts?: string;
-  /** Of something outside the cluster. A failure is a warning: the cluster stays healthy, and nothing waits for it. */
+  /** Of something outside this host. A failure is a warning: the cluster stays healthy, and nothing waits for it. */
   readonly advisory?: true;
 }
 

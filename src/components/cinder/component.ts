@@ -20,6 +20,7 @@ import { wsgiProgram } from '../oslo/wsgi-program.ts';
 import type { WsgiProgram } from '../oslo/wsgi-program.ts';
 import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
 import { unitDropIn } from '../oslo/daemons.ts';
+import { schedulerEnvironment } from './backups.ts';
 import { BACKUP_KEY_SECRET, cinderConf } from './config.ts';
 import { API, endpoint } from './endpoint.ts';
 import { cinderFailure } from './failure.ts';
@@ -33,8 +34,9 @@ import {
 import { cinderDeparture } from './departure.ts';
 
 const NAME = 'cinder';
+const SCHEDULER = 'cinder-scheduler';
 const WORKERS: readonly { readonly id: string; readonly title: string; readonly startTimeout?: number }[] = [
-  { id: 'cinder-scheduler', title: 'Cinder scheduler' },
+  { id: SCHEDULER, title: 'Cinder scheduler' },
   // It listens only after it has set up its driver and exported every attached volume (Cinder, volume/manager.py).
   { id: VOLUME_SERVICE, title: 'Cinder volume service', startTimeout: 900 },
   { id: 'cinder-backup', title: 'Cinder backup service' },
@@ -122,6 +124,7 @@ export default component({
     fix: () => 'move its volumes with `openstack volume migrate`',
   },
   departure: cinderDeparture,
+  leavesData: true,
   failure: cinderFailure,
 });
 
@@ -174,7 +177,8 @@ function hostResources(ctx: HostContext): readonly Resource[] {
 function workerDropIn(ctx: HostContext, worker: string): Resource {
   const tree = workerUnit();
   const priority = moves(ctx, worker) ? beforeClients(ctx.cluster) : {};
-  return unitDropIn(ctx, worker, { ...tree, Service: { ...tree['Service'], ...priority } });
+  const environment = worker === SCHEDULER ? schedulerEnvironment(ctx.cluster) : {};
+  return unitDropIn(ctx, worker, { ...tree, Service: { ...tree['Service'], ...priority, ...environment } });
 }
 
 /** The migrations themselves fill volume_types and quota_classes; services has rows once one of them ran. */

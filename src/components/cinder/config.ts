@@ -2,7 +2,6 @@
 // Manual: https://docs.openstack.org/cinder/2025.1/configuration/
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { cephUser, poolName } from '../../model/ceph.ts';
-import type { Cluster } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection, serviceUserSection } from '../oslo/identity.ts';
@@ -11,6 +10,7 @@ import { CA_FILE, MIDDLEWARE, concurrencySection } from '../oslo/sections.ts';
 import { vipAddress } from '../shared/vips.ts';
 import { CEPH_FSID_SECRET, volumeGroup, volumeStore } from '../../model/volume-store.ts';
 import type { VolumeStore } from '../../model/volume-store.ts';
+import { backupOptions } from './backups.ts';
 import { volumeServiceMoves } from './moving.ts';
 
 const NAME = 'cinder';
@@ -38,7 +38,7 @@ export function cinderConf(ctx: HostContext): ConfigTree {
       enabled_backends: backend,
       glance_catalog_info: 'image:glance:internalURL',
       glance_ca_certificates_file: CA_FILE,
-      ...backups(ctx.cluster, store),
+      ...backupOptions(ctx.cluster),
     },
     [backend]: { volume_backend_name: backend, ...backendSection(ctx, store) },
     database: databaseSection(ctx, NAME),
@@ -93,22 +93,6 @@ function backendSection(ctx: HostContext, store: VolumeStore): OptionTable {
         target_ip_address: ctx.address('storage'),
       };
   }
-}
-
-/** Backups go to Ceph when volumes do; else to a directory of the host, until a shared place is configured. */
-function backups(cluster: Cluster, store: VolumeStore): OptionTable {
-  if (store !== 'ceph') {
-    return {
-      backup_driver: 'cinder.backup.drivers.posix.PosixBackupDriver',
-      backup_posix_path: '/var/lib/cinder/backup',
-    };
-  }
-  return {
-    backup_driver: 'cinder.backup.drivers.ceph.CephBackupDriver',
-    backup_ceph_conf: '/etc/ceph/ceph.conf',
-    backup_ceph_user: cephUser(cluster, 'cinder-backup'),
-    backup_ceph_pool: poolName(cluster, 'backups'),
-  };
 }
 
 /** Locks over all hosts, through the internal VIP: tooz knows one address only. Without etcd locks hold on one host. */

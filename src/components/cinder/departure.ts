@@ -9,43 +9,60 @@ import type { RecoveryVerdict } from '../../model/recovery.ts';
 import { volumeStore } from '../../model/volume-store.ts';
 import { sh } from '../../remote/shell.ts';
 import { DONE, asking, next, withDatabase } from '../shared/departure.ts';
+import { checkLocalFiles } from '../shared/local-files.ts';
+import { hasMirror } from '../shared/mirror.ts';
+import { BACKUP_DIRECTORY, backupsAreLocal } from './backups.ts';
 
 /** Rows of `KIND HOST DETAIL`. A volume's host is `HOST@BACKEND#POOL`. */
 const RECORDS = `SELECT IF(cluster_name IS NULL, 'own', 'shared'), host, COUNT(*) FROM cinder.volumes WHERE deleted = 0 GROUP BY 1, 2
 UNION ALL SELECT 'backups', host, COUNT(*) FROM cinder.backups WHERE deleted = 0 GROUP BY 2
-UNION ALL SELECT 'service', host, s.binary FROM cinder.services s WHERE deleted = 0`;
+UNION ALL SELECT 'service', host, s.binary FROM cinder.services s WHERE deleted = 0
+UNION ALL SELECT 'enabled', host, id FROM cinder.services WHERE deleted = 0 AND NOT disabled`;
 
 const MANAGE = 'runuser -u cinder -- cinder-manage';
 
 type Row = readonly [kind: string, host: string, detail: string];
 
-export function cinderDeparture(ctx: ClusterContext, { host, staying }: Leaving): Departure {
-  const on = withDatabase(staying, ctx.members('galera'));
-  const work = (decide: (rows: readonly Row[]) => RecoveryVerdict) =>
+interface Place {
+  readonly host: string;
+  /** A host that keeps Cinder, where the commands run. */
+  readonly on: string;
+}
+
+export function cinderDeparture(ctx: ClusterContext, leaving: Leaving): Departure {
+  const { host, staying } = leaving;
+  const isMember = ctx.members('cinder').some(({ name }) => name === host);
+  // Cinder has never left the two servers of a DRBD pair, of which only the primary reaches the database.
+  if (!isMember && hasMirror(ctx.cluster)) return { tasks: [] };
+  const place = { host, on: withDatabase(staying, ctx.members('galera')) };
+  const work = (decide: (place: Place, rows: readonly Row[]) => RecoveryVerdict) =>
     asking({
       id: 'cinder',
-      on,
+      on: place.on,
       read: sh`timeout 30 mariadb -N -e ${RECORDS}`,
-      decide: (text) => decide(rowsOf(text, host)),
+      decide: (text) => decide(place, rowsOf(text, host)),
     });
-  const local = volumeStore(ctx.cluster) === 'ceph' ? ['own'] : ['own', 'backups'];
+  const isLocal = backupsAreLocal(ctx.cluster);
+  const local = isLocal ? ['own', 'backups'] : ['own'];
+  const check = work((_place, rows) =>
+    held(
+      place,
+      rows.filter(([kind]) => local.includes(kind)),
+    ),
+  );
+  const hint = `${backupsHint(place)}. Delete the files of backups that Cinder no longer lists`;
+  const files = { id: 'cinder', directory: BACKUP_DIRECTORY, contents: 'volume backups', hint };
+  const takesVolumes = volumeStore(ctx.cluster) !== 'ceph' && isMember;
   return {
     tasks: [
-      {
-        stage: 'drain',
-        does: 'check that no volume or backup depends on it',
-        work: work((rows) =>
-          held(
-            host,
-            rows.filter(([kind]) => local.includes(kind)),
-          ),
-        ),
-      },
+      ...(takesVolumes ? [{ stage: 'drain', does: 'disable its Cinder services', work: work(disable) } as const] : []),
+      { stage: 'drain', does: 'check that no volume or backup depends on it', work: check },
+      ...(isLocal ? checkLocalFiles(leaving, files) : []),
       {
         stage: 'leave',
         does: "hand its volumes' records to another host",
-        destroys: `Cinder's records of the services on ${host}`,
-        work: work((rows) => forget({ host, on }, rows)),
+        destroys: `any records of Cinder's services on ${host}`,
+        work: work(forget),
       },
     ],
   };
@@ -61,23 +78,34 @@ function rowsOf(output: string, host: string): readonly Row[] {
     .filter(([, name]) => name.split('@')[0] === host);
 }
 
-function held(host: string, [first]: readonly Row[]): RecoveryVerdict {
+/**
+ * Sets what `openstack volume service set --disable` sets; cinder-manage has no such command. The scheduler reads it for
+ * each new volume, and local backups follow their volume (backups.ts).
+ */
+function disable({ host, on }: Place, rows: readonly Row[]): RecoveryVerdict {
+  const ids = rows.filter(([kind]) => kind === 'enabled').map(([, , id]) => Number(id));
+  if (ids.length === 0) return DONE;
+  const update = `UPDATE cinder.services SET disabled = 1, disabled_reason = 'hastack host remove' WHERE id IN (${ids.join(', ')})`;
+  const script = { text: sh`timeout 30 mariadb -e ${update}`, timeout: 60 };
+  return next({ host: on, does: `disable Cinder's services on ${host}`, script });
+}
+
+function held(place: Place, [first]: readonly Row[]): RecoveryVerdict {
   if (first === undefined) return DONE;
   const [kind, , count] = first;
   const [noun, hint] =
-    kind === 'own'
-      ? ['volume', 'move them with `openstack volume migrate`']
-      : [
-          'volume backup',
-          'they are in its /var/lib/cinder/backup: back those volumes up anew, and delete the old backups',
-        ];
-  return { kind: 'refuse', reason: `only ${host} can serve ${plural(Number(count), noun)}`, hint };
+    kind === 'own' ? ['volume', 'move them with `openstack volume migrate`'] : ['volume backup', backupsHint(place)];
+  return { kind: 'refuse', reason: `only ${place.host} can serve ${plural(Number(count), noun)}`, hint };
+}
+
+function backupsHint({ host, on }: Place): string {
+  return `copy ${BACKUP_DIRECTORY} to ${on}, keeping the owner, and run there: ${MANAGE} backup update_backup_host --currenthost ${host} --newhost ${on}`;
 }
 
 /** The services go last, so a run that was killed repeats update_service. */
-function forget({ host, on }: { readonly host: string; readonly on: string }, rows: readonly Row[]): RecoveryVerdict {
+function forget({ host, on }: Place, rows: readonly Row[]): RecoveryVerdict {
   const of = (wanted: string): readonly Row[] => rows.filter(([kind]) => kind === wanted);
-  if (of('own').length > 0) return held(host, of('own'));
+  if (of('own').length > 0) return held({ host, on }, of('own'));
   if (of('shared').length + of('service').length === 0) return DONE;
   const commands = [
     ...of('shared').map(

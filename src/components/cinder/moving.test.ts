@@ -36,14 +36,25 @@ it('Pacemaker starts the volume service where the mirror is, behind database and
   }
 });
 
+function contentOf(host: string, file: string): string {
+  const found = steps
+    .flatMap((step) => (step.on === 'each' ? (step.resources.get(host) ?? []) : []))
+    .filter(({ kind }) => kind === 'file')
+    .map(({ desired }) => desired as FileDesired)
+    .find(({ path }) => path === file);
+  return found?.type === 'file' ? found.content : '';
+}
+
 it('both servers call the owner of the volumes the same', () => {
-  const owners = ['srv1', 'srv2'].map((host) => {
-    const files = steps
-      .flatMap((step) => (step.on === 'each' ? (step.resources.get(host) ?? []) : []))
-      .filter(({ kind }) => kind === 'file')
-      .map(({ desired }) => desired as FileDesired);
-    const found = files.find(({ path }) => path === '/etc/cinder/cinder.conf');
-    return found?.type === 'file' ? /^backend_host = (.*)$/m.exec(found.content)?.[1] : undefined;
-  });
+  const owners = ['srv1', 'srv2'].map(
+    (host) => /^backend_host = (.*)$/m.exec(contentOf(host, '/etc/cinder/cinder.conf'))?.[1],
+  );
   expect(owners).toEqual(['campus', 'campus']);
+});
+
+it("a backup is restored where it was made, but not scheduled to the volumes' owner, which is no host", () => {
+  expect(contentOf('srv1', '/etc/cinder/cinder.conf')).toMatch(/^backup_use_same_host = true$/im);
+  const dropIn = (unit: string) => contentOf('srv1', `/etc/systemd/system/${unit}.service.d/hastack.conf`);
+  expect(dropIn('cinder-scheduler')).toContain('Environment=OS_DEFAULT__BACKUP_USE_SAME_HOST=false');
+  expect(dropIn('cinder-api')).toMatch(/^(?![^]*BACKUP_USE_SAME_HOST)[^]+ExecStart/);
 });

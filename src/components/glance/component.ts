@@ -36,6 +36,7 @@ import { lockDirectory } from '../oslo/sections.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { CONF, DATA, LOCATION_POLICY, NAME, PORT, backendName, glanceConf, storeOf } from './config.ts';
+import { glanceDeparture } from './departure.ts';
 import { swiftCredentials } from './object-store.ts';
 import { noStrandedImages } from './store-change.ts';
 
@@ -108,6 +109,8 @@ export default component({
     isMirrored(ctx.cluster, NAME)
       ? [{ name: 'Glance answers on the DRBD primary', script: whereItRuns(UNIT, answers(ctx.address('internal'))) }]
       : [answersOnHost(ctx, 'Glance', { endpoint, unit: UNIT })],
+  departure: glanceDeparture,
+  leavesData: true,
   failure,
 });
 

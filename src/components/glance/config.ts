@@ -87,7 +87,7 @@ function backendSection(ctx: HostContext): OptionTable {
   return store === 'swift' ? swiftSection(ctx) : { filesystem_store_datadir: imagesOf(ctx.cluster) };
 }
 
-function imagesOf(cluster: Cluster): string {
+export function imagesOf(cluster: Cluster): string {
   return isMirrored(cluster, NAME) ? `${MIRROR_DIRECTORY}/${NAME}` : `${DATA}/images`;
 }
 

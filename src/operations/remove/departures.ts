@@ -38,7 +38,8 @@ export function leaversOf(shrinking: Shrinking): readonly Leaver[] {
   const leavers = before.toReversed().flatMap(({ component, hosts }) => {
     const later = after.find((each) => each.component.id === component.id)?.hosts.map(({ name }) => name) ?? [];
     const names = hosts.map(({ name }) => name);
-    const leaving = names.filter((name) => !later.includes(name));
+    const mayHaveData = component.leavesData === true ? [shrinking.host] : [];
+    const leaving = [...new Set([...names, ...mayHaveData])].filter((name) => !later.includes(name));
     if (leaving.length === 0) return [];
     const groups = component.steps.flatMap((step) => (step.on === 'members' ? [step.group(ctx)] : []));
     const quorums = groups.filter(({ kind }) => kind === 'quorum');
