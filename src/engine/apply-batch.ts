@@ -11,7 +11,7 @@ import { kindOf } from './context.ts';
 import { interrupted } from './connect.ts';
 import { removeStamps } from './marks.ts';
 import { readResources } from './read.ts';
-import { assess, fullDesired } from './readings.ts';
+import { assess, fullDesired, undoNote } from './readings.ts';
 import type { Assessment } from './readings.ts';
 import { batchSections } from './sections.ts';
 import type { SectionResult } from './sections.ts';
@@ -27,6 +27,10 @@ export interface BatchPlace {
 }
 
 export async function applyBatch(run: ApplyRun, place: BatchPlace, changes: readonly Assessment[]): Promise<void> {
+  for (const { host, resource, reading } of changes) {
+    const note = undoNote(reading);
+    if (note !== undefined) run.context.emit({ event: 'warning', host, message: `${host}: ${resource.id}: ${note}` });
+  }
   const resources = changes.map(({ resource }) => resource);
   const results = await keepingTheWayIn(run, { host: place.host, resources }, () => makeChanges(run, place, changes));
   if (results === undefined) return;

@@ -13,7 +13,7 @@ import type { ClusterReadings, MemberReading, ResourceReadings } from './reading
 import { readSections } from './sections.ts';
 import type { SectionResult } from './sections.ts';
 import { undoOf } from './undo.ts';
-import { parseUnconfirmed, readUnconfirmed } from './undo-scripts.ts';
+import { parseGivenUp, parseUnconfirmed, readGivenUp, readUnconfirmed } from './undo-scripts.ts';
 
 export type ReadContext = Pick<EngineContext, 'kinds' | 'random' | 'signal' | 'concurrency'>;
 
@@ -82,14 +82,21 @@ export async function readResources(
   const parts = byKind.map(([name, items]) => ({ kind: kindOf(context.kinds, name), items }));
   const scripts = parts.map(({ kind, items }) => kind.read(items.map(fullDesired)));
   const mayWait = resources.some((resource) => undoOf(context.kinds, resource) !== undefined);
-  const sections = readSections([...scripts, ...(mayWait ? [{ text: readUnconfirmed() }] : [])], context.random);
+  const undoScripts = mayWait ? [{ text: readUnconfirmed() }, { text: readGivenUp() }] : [];
+  const sections = readSections([...scripts, ...undoScripts], context.random);
   const results = sections.parse(await session.run(sections.script, context.signal));
-  const unconfirmed = parseUnconfirmed(mayWait ? (results.at(-1)?.stdout ?? '') : '');
+  const unconfirmed = parseUnconfirmed(results[scripts.length]?.stdout ?? '');
+  const givenUp = parseGivenUp(results[scripts.length + 1]?.stdout ?? '');
   parts.forEach((part, index) => {
     const parsed = parsePart(part, results[index]);
     part.items.forEach((item, position) => {
       const reading = parsed[position] ?? { known: false, reason: 'the read said nothing about it' };
-      readings.set(item.id, reading.known && unconfirmed.has(item.id) ? { ...reading, unconfirmed: true } : reading);
+      const undoError = givenUp.get(item.id);
+      const open = reading.known && (unconfirmed.has(item.id) || undoError !== undefined);
+      readings.set(
+        item.id,
+        open ? { ...reading, unconfirmed: true, ...(undoError !== undefined && { undoError }) } : reading,
+      );
     });
   });
   return readings;

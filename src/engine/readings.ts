@@ -59,8 +59,16 @@ export function assess(
   const kind = kindOf(kinds, resource.kind);
   const desired = fullDesired(resource);
   const notApplicable = kind.notApplicable?.(desired, reading);
-  const difference = notApplicable === undefined ? (kind.diff(desired, reading) ?? unconfirmed(reading)) : undefined;
+  const found = notApplicable === undefined ? (kind.diff(desired, reading) ?? unconfirmed(reading)) : undefined;
+  const note = undoNote(reading);
+  const difference = found && note !== undefined ? { ...found, reason: `${found.reason}; ${note}` } : found;
   return { host, resource, reading, difference, notApplicable, leftAlone: kind.leftAlone?.(desired, reading) ?? [] };
+}
+
+/** For people, when the host has given up the rollback of this resource. */
+export function undoNote(reading: Reading<unknown>): string | undefined {
+  if (!reading.known || reading.undoError === undefined) return undefined;
+  return `the rollback of an earlier change failed and was given up: ${reading.undoError || 'no error message'}`;
 }
 
 function unconfirmed(reading: Reading<unknown>): Difference | undefined {

@@ -3,10 +3,13 @@
 // In /var/lib/hastack/undo:
 //   steps/1001.nftables%3Ainet%3Ahastack/   one directory per changed resource, in the order of the changes; `back` is
 //                                           the script that brings its earlier state back, run in that directory
+//   failed/nftables%3Ainet%3Ahastack/       a step that was given up, with its `error`, until the resource is changed again
+//   given-up                                a step of the latest changes is among those
 //   connection                              the ssh connection over which the changes came
 // hastack-undo.timer runs the steps, newest first. It outlives the connection, the script and hastack, but not a reboot:
 // then the same service runs them at boot, as soon as the network is up. So a host that goes down between the change and
-// its confirmation comes up with the change and loses it at once; a step that fails is tried until it succeeds.
+// its confirmation comes up with the change and loses it at once.
+// A step that fails is tried UNDO_TRIES times, anew after a power cut, and then never again: it would overwrite repairs.
 // Source: systemd.timer(5), systemd.unit(5), flock(1).
 import type { ResourceId } from '../model/resource.ts';
 import { quote, sh } from '../remote/shell.ts';
@@ -15,6 +18,11 @@ import { SSH_CONNECTION } from '../remote/ssh-connection.ts';
 /** Within a minute after the change all is as it was. */
 export const UNDO_SECONDS = 50;
 
+/** 5 s apart: together about as long as UNDO_SECONDS, for a NIC or a daemon that comes late at boot. */
+export const UNDO_TRIES = 10;
+
+/** Exit status: the host has stopped trying to take it back. */
+export const GIVEN_UP = 10;
 /** Exit status: it is as before. */
 export const TAKEN_BACK = 9;
 /** Exit status: not yet, ask again. */
@@ -22,18 +30,27 @@ const WAITS = 8;
 
 const DIRECTORY = '/var/lib/hastack/undo';
 const STEPS = `${DIRECTORY}/steps`;
+const FAILED = `${DIRECTORY}/failed`;
 const UNIT = 'hastack-undo';
+const EXIT_IF_OVER = `[ -n "$(ls ${STEPS})" ] || { [ ! -e ${DIRECTORY}/given-up ] || exit ${GIVEN_UP}; exit ${TAKEN_BACK}; }`;
 
 const RUN = `#!/bin/sh
 # Takes back changes that were not confirmed. Written by hastack.
 exec 9>${DIRECTORY}/lock
 flock 9
 cd ${STEPS} || exit 0
-rc=0
-for step in $(ls -r); do
-  if (cd "$step" && sh -e ./back); then rm -rf -- "$step"; else rc=1; fi
+for try in $(seq ${UNDO_TRIES}); do
+  [ "$try" = 1 ] || sleep 5
+  for step in $(ls -r); do
+    if said=$(cd "$step" && sh -e ./back 2>&1); then rm -rf -- "$step"; else printf '%s\\n' "$said" | tee "$step/error" >&2; fi
+  done
+  [ -n "$(ls)" ] || exit 0
 done
-exit $rc
+touch ${DIRECTORY}/given-up
+for step in *; do sync "$step/error"; mv -T -- "$step" "${FAILED}/\${step#*.}"; done
+sync ${FAILED} ${STEPS}
+echo 'giving up; the earlier state is in ${FAILED}' >&2
+exit 1
 `;
 
 const SERVICE = `# Written by hastack.
@@ -46,7 +63,7 @@ StartLimitIntervalSec=0
 [Service]
 Type=oneshot
 ExecStart=/bin/sh ${DIRECTORY}/run
-Restart=on-failure
+Restart=on-abnormal
 RestartSec=5
 
 [Install]
@@ -76,7 +93,7 @@ export function armScript(steps: readonly UndoStep[]): string {
   return `set -e
 ${SSH_CONNECTION}
 umask 077
-mkdir -p ${STEPS}
+mkdir -p ${STEPS} ${FAILED}
 changed=no
 ${put(`${DIRECTORY}/run`, RUN)}
 ${put(`/etc/systemd/system/${UNIT}.service`, SERVICE)}
@@ -85,6 +102,8 @@ ${put(`/etc/systemd/system/${UNIT}.timer`, TIMER)}
 [ "$(systemctl is-enabled ${UNIT}.service)" = enabled ] || systemctl --quiet enable ${UNIT}.service
 ${startTimer()}
 systemctl --no-warn stop ${UNIT}.service
+systemctl reset-failed ${UNIT}.service 2>/dev/null || :
+rm -f ${DIRECTORY}/given-up
 ssh_connection >${DIRECTORY}/connection
 last=$(ls ${STEPS} | tail -n 1); last=\${last%%.*}; last=\${last:-1000}
 keep() {
@@ -93,6 +112,7 @@ keep() {
   rm -rf ${DIRECTORY}/new; mkdir ${DIRECTORY}/new
   (cd ${DIRECTORY}/new; undo >back)
   sync ${DIRECTORY}/new/* ${DIRECTORY}/new
+  rm -rf "${FAILED}/$1"
   mv -T ${DIRECTORY}/new "${STEPS}/$last.$1"
 }
 ${steps.map(({ id, text }) => `undo() {\n${text}\n}\n${sh`keep ${encodeURIComponent(id)}`}`).join('\n')}
@@ -110,7 +130,7 @@ export function confirmScript(): string {
   return `${SSH_CONNECTION}
 exec 9>${DIRECTORY}/lock
 flock -w 30 9 || exit ${WAITS}
-[ -n "$(ls ${STEPS})" ] || exit ${TAKEN_BACK}
+${EXIT_IF_OVER}
 c=$(ssh_connection)
 if [ -n "$c" ] && [ "$c" = "$(cat ${DIRECTORY}/connection)" ]; then
   echo 'this is the connection over which the change was made' >&2; exit ${WAITS}
@@ -128,7 +148,7 @@ export function enterUndoStep(id: ResourceId): string {
 
 /** Keeps nothing. */
 export function waitScript(): string {
-  return `[ -n "$(ls ${STEPS})" ] && exit ${WAITS}; exit ${TAKEN_BACK}`;
+  return `${EXIT_IF_OVER}; exit ${WAITS}`;
 }
 
 /** One line per resource that waits for its confirmation. */
@@ -139,6 +159,18 @@ export function readUnconfirmed(): string {
 export function parseUnconfirmed(output: string): ReadonlySet<ResourceId> {
   const names = output.split('\n').filter((line) => line !== '');
   return new Set(names.map((name) => decodeURIComponent(name.slice(name.indexOf('.') + 1))));
+}
+
+/** One line per resource whose rollback was given up, with the end of its error. */
+export function readGivenUp(): string {
+  return `for step in ${FAILED}/*; do
+  [ ! -d "$step" ] || printf '%s %s\\n' "\${step##*/}" "$(tail -n 3 "$step/error" 2>/dev/null | tr '\\n' ' ' | tail -c 400)"
+done`;
+}
+
+export function parseGivenUp(output: string): ReadonlyMap<ResourceId, string> {
+  const lines = [...output.matchAll(/^(\S+) (.*)$/gm)];
+  return new Map(lines.map(([, name = '', error = '']) => [decodeURIComponent(name), error.trim()]));
 }
 
 /** Writes a file unless it is there already. Synced: after a power cut, the boot depends on it. */

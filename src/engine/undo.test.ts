@@ -2,6 +2,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { fakeClock } from '../lib/fake-clock.ts';
+import type { RunEvent } from '../model/event.ts';
 import type { Script } from '../model/resource.ts';
 import { FakeTransport } from '../remote/fake.ts';
 import type { Transport } from '../remote/transport.ts';
@@ -9,19 +10,29 @@ import { applyCluster } from './apply.ts';
 import { checkReachable } from './connect.ts';
 import type { AnyKind } from './context.ts';
 import { planCluster } from './plan.ts';
-import { armScript, confirmScript, readUnconfirmed, TAKEN_BACK, UNDO_SECONDS } from './undo-scripts.ts';
+import {
+  armScript,
+  confirmScript,
+  GIVEN_UP,
+  readGivenUp,
+  readUnconfirmed,
+  TAKEN_BACK,
+  UNDO_SECONDS,
+} from './undo-scripts.ts';
 
 interface Host {
   rules: string;
   /** What comes back, and when. */
   undo: { readonly rules: string; readonly at: number } | undefined;
   loads: number;
+  /** Why its rollback was given up. */
+  error?: string | undefined;
 }
 
 const HOSTS = ['fw1', 'fw2', 'fw3'];
 const NOBODY = new FakeTransport(new Map());
 
-/** Firewalls: the rules `closed` let nobody in any more, `cut` also ends the connections that are open. */
+/** Firewalls: the rules `closed` let nobody in any more, `cut` also ends the connections that are open, and `stuck` does so and cannot be rolled back. */
 class Firewalls implements Transport {
   readonly clock = fakeClock();
   /** Hosts that were loading at the same time, at most. */
@@ -38,12 +49,12 @@ class Firewalls implements Transport {
     const host = this.hosts.get(name);
     if (host === undefined) throw new Error(name);
     if (host.undo !== undefined && host.undo.at <= this.clock.monotonic())
-      Object.assign(host, { rules: host.undo.rules, undo: undefined });
+      Object.assign(host, { rules: host.undo.rules, undo: undefined }, host.rules === 'stuck' && { error: 'no NIC' });
     return host;
   }
 
   async connect(name: string, signal?: AbortSignal) {
-    if (['closed', 'cut'].includes(this.host(name).rules)) return NOBODY.connect(name, signal);
+    if (['closed', 'cut', 'stuck'].includes(this.host(name).rules)) return NOBODY.connect(name, signal);
     this.inner.restore(name);
     return this.inner.connect(name, signal);
   }
@@ -56,11 +67,12 @@ class Firewalls implements Transport {
     for (const [, boundary, index, body = ''] of sections) {
       if (body.includes('READ')) stdout += host.rules;
       if (body.includes(readUnconfirmed()) && host.undo !== undefined) stdout += '1001.rules%3Aall';
+      if (body.includes(readGivenUp()) && host.error !== undefined) stdout += `rules%3Aall ${host.error}`;
       const wanted = /LOAD (\S+)/.exec(body)?.[1];
       if (wanted !== undefined) await this.load(host, wanted);
       stdout += `\n${boundary} ${index} 0\n`;
     }
-    if (host.rules === 'cut') this.inner.cut(name);
+    if (['cut', 'stuck'].includes(host.rules)) this.inner.cut(name);
     return { code: 0, stdout, stderr: '' };
   }
 
@@ -68,9 +80,10 @@ class Firewalls implements Transport {
     if (text === armScript([{ id: 'rules:all', text: 'KEEP' }])) {
       const at = this.clock.monotonic() + UNDO_SECONDS * 1000;
       host.undo = { rules: host.undo?.rules ?? host.rules, at };
+      host.error = undefined;
       return 0;
     }
-    if (host.undo === undefined) return TAKEN_BACK;
+    if (host.undo === undefined) return host.error === undefined ? TAKEN_BACK : GIVEN_UP;
     if (text !== confirmScript()) return 1;
     host.undo = undefined;
     return 0;
@@ -98,12 +111,13 @@ const kind: AnyKind = {
 
 async function deploy(firewalls: Firewalls, rules: string) {
   const { clock } = firewalls;
+  const events: RunEvent[] = [];
   const context = {
     transport: firewalls,
     kinds: new Map([['rules', kind]]),
     clock,
     random: (length: number) => new Uint8Array(length),
-    emit: () => undefined,
+    emit: (event: RunEvent) => void events.push(event),
   };
   const resources = new Map(HOSTS.map((host) => [host, [{ id: 'rules:all', kind: 'rules', desired: rules }]]));
   const desired = {
@@ -114,7 +128,7 @@ async function deploy(firewalls: Firewalls, rules: string) {
   const work = async () => {
     const connections = await checkReachable(context, HOSTS);
     const planned = await planCluster(context, desired, connections);
-    return { plan: planned.plan, outcome: await applyCluster(context, planned, connections) };
+    return { events, plan: planned.plan, outcome: await applyCluster(context, planned, connections) };
   };
   const state = { ended: false };
   const working = work().finally(() => (state.ended = true));
@@ -150,6 +164,18 @@ test.each(['closed', 'cut'])(
     expect(firewalls.clock.monotonic()).toBeLessThan(60_000);
   },
 );
+
+test.each(['open', 'old'])('a rollback that was given up is reported, and a run to %s goes on', async (rules) => {
+  const firewalls = new Firewalls();
+  const { failures } = (await deploy(firewalls, 'stuck')).outcome;
+  expect(failures[0]?.message).toMatch(/^fw1: .* Its rollback failed and was given up\.$/);
+  const { plan, events, outcome } = await deploy(firewalls, rules);
+  const note = expect.stringMatching(/the rollback of an earlier change failed and was given up: no NIC$/);
+  expect(plan.changes[0]).toMatchObject({ host: 'fw1', reason: note });
+  expect(events.filter(({ event }) => event === 'warning')).toMatchObject([{ host: 'fw1', message: note }]);
+  expect(outcome.ok).toBe(true);
+  expect((await deploy(firewalls, rules)).plan.changes).toEqual([]);
+});
 
 test('what a killed run had made but not confirmed is made and confirmed anew', async () => {
   const firewalls = new Firewalls();

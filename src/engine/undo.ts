@@ -11,7 +11,15 @@ import { resourceHash } from './config-hash.ts';
 import { kindOf } from './context.ts';
 import type { Kinds } from './context.ts';
 import { fullDesired } from './readings.ts';
-import { armScript, confirmScript, startTimer, TAKEN_BACK, UNDO_SECONDS, waitScript } from './undo-scripts.ts';
+import {
+  armScript,
+  confirmScript,
+  GIVEN_UP,
+  startTimer,
+  TAKEN_BACK,
+  UNDO_SECONDS,
+  waitScript,
+} from './undo-scripts.ts';
 import type { UndoStep } from './undo-scripts.ts';
 
 /** Until the host must have taken the change back; it may have to boot before. */
@@ -77,6 +85,7 @@ async function askAnew(run: ApplyRun, change: Guarded, script: string): Promise<
   for (;;) {
     const { code, stderr } = await askOnce(run, host, script);
     if (code === 0) return;
+    if (code === GIVEN_UP) throw givenUp(change);
     if (code === TAKEN_BACK || clock.monotonic() >= end) throw cutOff(change, why ?? stderr, code === TAKEN_BACK);
     if (why === undefined) {
       why = stderr.trim();
@@ -118,6 +127,16 @@ function cutOff(change: Guarded, why: string, back: boolean): HastackError {
       ...(first ? ['No other host has got this change.'] : []),
     ].join(' '),
     hint: `Compare the change (\`hastack plan\`) with the way ssh takes from here to ${host}, correct the spec, and run the same command again.`,
+  });
+}
+
+function givenUp(change: Guarded): HastackError {
+  const { host } = change;
+  return new HastackError({
+    code: 'apply-failed',
+    host,
+    message: `${host}: the change of ${namesOf(change)} was not confirmed in time. Its rollback failed and was given up.`,
+    hint: `\`hastack plan\` shows why. Repair ${host} or correct the spec, and run the same command again.`,
   });
 }
 

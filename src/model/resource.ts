@@ -46,6 +46,8 @@ export type Reading<S> =
       readonly state: S;
       /** An earlier run has made it so, and nobody has confirmed that the host can still be reached. */
       readonly unconfirmed?: boolean;
+      /** The host could not take an unconfirmed change back, and has stopped trying: the last error. */
+      readonly undoError?: string;
     }
   | { readonly known: false; readonly reason: string };
 

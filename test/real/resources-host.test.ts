@@ -3,7 +3,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   armScript,
   confirmScript,
+  GIVEN_UP,
+  parseGivenUp,
   parseUnconfirmed,
+  readGivenUp,
   readUnconfirmed,
   startTimer,
   TAKEN_BACK,
@@ -206,6 +209,18 @@ ip route add default via 192.0.2.254`);
         run(`n=0; while [ -n "$(${readUnconfirmed()})" ]; do n=$((n + 1)); [ $n -lt 200 ] || exit 1; sleep 0.1; done`);
         expect(state()).toEqual(before);
         run(`rm -r ${directory}; systemctl daemon-reload`);
+      });
+
+      it('are given up when they keep failing, and the next change goes on', { timeout: 180_000 }, () => {
+        const arm = armScript([{ id: 'run:stuck', text: "echo 'echo no NIC; false'" }]);
+        expect(run(arm)).toMatchObject({ code: 0, stderr: '' });
+        expect(run('systemctl start hastack-undo').code).toBe(1);
+        expect(run('systemctl show -P SubState hastack-undo').stdout).toMatch(/^(?:failed|dead)\n$/);
+        expect([...parseGivenUp(run(readGivenUp()).stdout)]).toEqual([['run:stuck', 'no NIC']]);
+        expect(run(confirmScript()).code).toBe(GIVEN_UP);
+        expect(over('10.0.0.9 50000 10.0.0.1 22', arm)).toMatchObject({ code: 0, stderr: '' });
+        expect(over('10.0.0.9 50002 10.0.0.1 22', confirmScript()).code).toBe(0);
+        expect(run(`${readGivenUp()}\nsystemctl is-active hastack-undo`).stdout).toBe('inactive\n');
       });
 
       it('stay when a new connection confirms them, and not when the old one does', () => {

@@ -306,6 +306,18 @@ class CutShort(unittest.TestCase):
             main.apply(self.settings)
         self.assertEqual((self.state(), sorted(Path().iterdir())), before)
 
+    def test_a_rollback_that_fails_restores_all_that_it_can(self) -> None:
+        self.assertRaises(Killed, main.apply, self.settings)
+        rollback.save(rollback.load() | {"scope": ["eno1", "eno2"]})
+        stuck = of(Link("eno1", "nic", 1500, ["192.0.2.5/24"]))
+        self.enterContext(mock.patch.object(links, "read", return_value=stuck))
+        self.enterContext(mock.patch.object(networkd, "restore", side_effect=Failed("systemctl failed")))
+        ip = self.enterContext(mock.patch.object(rollback, "succeeds"))
+        with self.assertRaisesRegex(Failed, "incomplete: systemctl failed; the NIC eno2 is gone, ip address delete"):
+            rollback.restore()
+        self.assertEqual(self.state(), ("nameserver 10.1.0.1\n", "0", True, ["eno1=eno1"]))
+        ip.assert_any_call("ip", "address", "replace", ADDRESS, "dev", "eno1")
+
     def test_the_rollback_runs_once(self) -> None:
         self.assertRaises(Killed, main.apply, self.settings)
         rollback.restore()
