@@ -2,8 +2,11 @@
 import { serviceHosts } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 
-/** On a receiver. journalctl and the uploader read it only when told to, so copies are not copied again. */
-export const COPIES_DIRECTORY = '/var/log/journal/remote';
+/**
+ * On a receiver. journalctl and the uploader read it only when told to, so copies are not copied again.
+ * Not systemd's /var/log/journal/remote, which may hold other journals: the limit deletes any in the directory.
+ */
+export const COPIES_DIRECTORY = '/var/log/journal/hastack';
 
 /** A line of a log file is in the journal with the path of its file as identifier. */
 export const FILES_DIRECTORY = '/var/log';

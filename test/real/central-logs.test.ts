@@ -101,12 +101,16 @@ describe.skipIf(TWINS === undefined)('central logs', { timeout: 20 * MINUTES }, 
     await arrives('ctl1', await write('ctl3'));
   });
 
-  it('stay within their disk limit, by deleting the oldest', async () => {
+  it('stay within their disk limit, by deleting the oldest of their own', async () => {
     const file = '/var/log/keystone/flood.log';
     onTestFinished(async () => void (await on('ctl3', `rm -f ${file}`)));
     const [first, last] = [randomUUID(), randomUUID()];
     await on('ctl3', `echo ${first} >>${file}`);
     await arrives('ctl2', first, 'LOG_NAME=flood');
+    // Named like an archived journal of 1970, which a vacuum of its directory would delete first.
+    const foreign = `/var/log/journal/remote/remote-other@${'1'.repeat(32)}-${'0'.repeat(15)}1-${'0'.repeat(15)}1.journal`;
+    onTestFinished(async () => void (await on('ctl2', `rm -f ${foreign}`)));
+    await on('ctl2', `mkdir -p ${dirname(foreign)}; cp "$(ls ${COPIES_DIRECTORY}/*.journal | head -n 1)" ${foreign}`);
     // Random, so that compression cannot shrink it; in long lines, to stay below journald's rate limit.
     await on('ctl3', `{ head -c ${1.5 * DISK_MIB}M /dev/urandom | base64 -w 30000; echo ${last}; } >>${file}`);
     let most = 0;
@@ -120,6 +124,8 @@ describe.skipIf(TWINS === undefined)('central logs', { timeout: 20 * MINUTES }, 
     expect(most).toBeLessThanOrEqual(DISK_MIB);
     expect(most).toBeGreaterThan(DISK_MIB / 2);
     expect(await has('ctl2', first, 'LOG_NAME=flood')).toBe(false);
+    expect(await on('ctl2', `ls ${dirname(foreign)}/*`)).toContain(foreign);
+    expect(await on('ctl2', 'systemd-analyze cat-config systemd/journal-remote.conf')).not.toMatch(/^MaxUse=/m);
   });
 });
 

@@ -15,7 +15,9 @@ import { CA_FILE, TLS_DIRECTORY } from '../oslo/sections.ts';
 export const RECEIVER_PORT = 19_532;
 const UNIT = 'hastack-log-receiver';
 const USER = 'systemd-journal-remote';
-const SETTINGS = '/etc/systemd/journal-remote.conf.d';
+/** Every systemd-journal-remote reads DROP_INS, and another one would delete its journals down to our limit. */
+const SETTINGS = '/etc/hastack/log-receiver';
+const DROP_INS = '/etc/systemd/journal-remote.conf.d';
 
 export default component({
   id: 'logs',
@@ -52,6 +54,7 @@ function resources(ctx: HostContext): readonly Resource[] {
   ];
   return [
     directory({ path: SETTINGS }),
+    directory({ path: DROP_INS }),
     configFile(ctx, {
       path: `${SETTINGS}/60-hastack-logs.conf`,
       format: 'systemd',
@@ -72,7 +75,8 @@ function resources(ctx: HostContext): readonly Resource[] {
           Restart: 'always',
           RestartSec: '5s',
           User: USER,
-          LogsDirectory: 'journal/remote',
+          LogsDirectory: COPIES_DIRECTORY.replace('/var/log/', ''),
+          BindReadOnlyPaths: `${SETTINGS}:${DROP_INS}`,
           ProtectSystem: 'strict',
           ProtectHome: 'yes',
           NoNewPrivileges: 'yes',

@@ -127,6 +127,16 @@ describe('a cluster with central logs', () => {
     expect(after.get(changed[1] ?? '')).toMatch(/saddr @members4 tcp dport 19532 accept/);
   });
 
+  it("applies its limit neither to the journals nor to the settings of systemd's own receiver", () => {
+    const all = resources(withLogs({ hosts: ['ctl1', 'ctl2'] }), 'ctl1');
+    expect([...all.values()].filter((desired) => desired.includes('journal/remote'))).toEqual([]);
+    const limits = [...all].filter(([, desired]) => desired.includes('[Remote]')).map(([id]) => id);
+    expect(limits).toEqual(['file:/etc/hastack/log-receiver/60-hastack-logs.conf']);
+    expect(all.get('file:/etc/systemd/system/hastack-log-receiver.service')).toContain(
+      'BindReadOnlyPaths=/etc/hastack/log-receiver:/etc/systemd/journal-remote.conf.d',
+    );
+  });
+
   it.each([
     [2, 64],
     [5, 4096],
