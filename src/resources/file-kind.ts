@@ -21,6 +21,8 @@ interface PresentPath {
   /** Masked; only of a file that differs, is not secret and not large. */
   readonly content?: string;
   readonly target?: string;
+  /** The file's interim content applies. */
+  readonly interim?: true;
 }
 
 export const fileKind: ResourceKind<FileDesired, FileState> = {
@@ -31,7 +33,7 @@ export const fileKind: ResourceKind<FileDesired, FileState> = {
     const records = recordsByIndex(output);
     return items.map((item, index) => parsePath(item, records.get(index) ?? []));
   },
-  diff: diffPath,
+  diff: (desired, reading) => diffPath(currentlyDesired(desired, reading), reading),
   apply: (desired) => ({ text: applyFileScript(desired), timeout: 60 }),
   undo: (desired) => (desired.type === 'file' && desired.guarded === true ? undoFileScript(desired.path) : undefined),
   hash(desired) {
@@ -67,11 +69,18 @@ function parsePath(item: FileDesired, lines: readonly string[]): Reading<FileSta
     ...(sha256 === undefined ? {} : { sha256 }),
     ...(content === undefined ? {} : { content: decode(content) }),
     ...(target === undefined ? {} : { target: decode(target) }),
+    ...(lines.includes('interim') ? { interim: true } : {}),
   });
 }
 
 function decode(base64: string): string {
   return Buffer.from(base64, 'base64').toString('utf8');
+}
+
+function currentlyDesired(desired: FileDesired, reading: Reading<FileState>): FileDesired {
+  if (desired.type !== 'file' || desired.interim === undefined) return desired;
+  const applies = reading.known && reading.state.type === 'file' && reading.state.interim === true;
+  return applies ? { ...desired, content: desired.interim.content } : desired;
 }
 
 function diffPath(desired: FileDesired, reading: Reading<FileState>): Difference | undefined {

@@ -1,7 +1,8 @@
 // The shell of the file kind. Reading costs one `stat` and one `sha256sum` for all paths of a host, and a few
 // processes for each file whose content differs and may be shown. Writing: see file.ts.
 // Output records: `<i> stat <type>|<mode>|<owner>|<group>|<uid>|<gid>|<path>`, `<i> sum <sha256>`,
-// `<i> text <base64, masked>`, `<i> large`, `<i> link <base64>`; nothing for a path that does not exist.
+// `<i> text <base64, masked>`, `<i> large`, `<i> link <base64>`; none of these for a path that does not exist.
+// `<i> interim`: the file's interim content applies.
 import { sha256Hex } from '../lib/hash.ts';
 import { raw, sh } from '../remote/shell.ts';
 import { MASK_COMMAND } from './mask.ts';
@@ -32,6 +33,9 @@ export function readFilesScript(items: readonly FileDesired[]): string {
     ),
     'esac; done',
     ...links.map(({ item, index }) => sh`p=${item.path}; [ ! -L "$p" ] || link ${index} "$p"`),
+    ...files.flatMap(({ item: { interim }, index }) =>
+      interim === undefined ? [] : [sh`[ ! -e ${interim.whileExists} ] || echo ${index} interim`],
+    ),
     `echo ${END_MARK}`,
     '',
   ].join('\n');
@@ -59,9 +63,15 @@ shown() {
 }`;
 
 export function applyFileScript(desired: FileDesired): string {
-  if (desired.type === 'file') return writeScript(desired);
+  if (desired.type === 'file') return contentScript(desired);
   if (desired.type === 'directory') return directoryScript(desired);
   return desired.type === 'symlink' ? symlinkScript(desired) : absentScript(desired);
+}
+
+function contentScript(desired: FileContent): string {
+  if (desired.interim === undefined) return writeScript(desired);
+  const { whileExists, content } = desired.interim;
+  return `${sh`if [ -e ${whileExists} ]; then`}\n${writeScript({ ...desired, content })}else\n${writeScript(desired)}fi\n`;
 }
 
 /** Compares once more on the host: a file that has its content by now is not written again. */

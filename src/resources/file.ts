@@ -44,6 +44,8 @@ export interface FileContent {
   readonly secrets: readonly string[];
   readonly validate?: string;
   readonly guarded?: boolean;
+  /** The content instead, as long as that path exists on the host. Units that the file notifies do not notice the switch. */
+  readonly interim?: { readonly whileExists: string; readonly content: string };
 }
 
 export type FileDesired =
