@@ -7,11 +7,10 @@ import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { WATCHDOG_SECONDS, selfFencingHosts, usesSelfFencing } from '../model/self-fencing.ts';
-import { sh } from '../remote/shell.ts';
 import { configFile } from '../resources/config-file.ts';
-import { guard } from '../resources/delegated.ts';
 import { file } from '../resources/file.ts';
 import { runOnce } from '../resources/run.ts';
+import { addressesStay } from './pacemaker/address-change.ts';
 import { RESTART_SECONDS, SBD_MEMBER, sbdMember } from './pacemaker/self-fencing.ts';
 import { sbdDefaults } from './pacemaker/watchdog.ts';
 
@@ -45,7 +44,7 @@ function files(ctx: HostContext): readonly Resource[] {
   const check = sbdMember('check-device', name);
   const votes = sbdMember('check-votes', ...selfFencingHosts(ctx.cluster));
   return [
-    addressStays(ctx),
+    addressesStay(ctx),
     file({ path: SBD_MEMBER, content: program, mode: '0755' }),
     runOnce({ name: 'watchdog-device', unless: check, script: check }),
     runOnce({ name: 'quorum-stays', unless: votes, script: votes }),
@@ -67,19 +66,6 @@ function files(ctx: HostContext): readonly Resource[] {
       tree: { Service: { Nice: '-15' } },
     }),
   ];
-}
-
-/** A running Corosync keeps its addresses. Members would move one by one as they reboot, and the rest would lose quorum. */
-function addressStays(ctx: HostContext): Resource {
-  const address = ctx.address('internal');
-  const reason = `Corosync on ${ctx.host.name} would move to ${address}, and controllers that lose each other reset`;
-  return guard('sbd:corosync-address', {
-    reason: `systemctl --quiet is-active sbd && systemctl --quiet is-active pacemaker || exit 0
-used=$(timeout 20 corosync-cmapctl nodelist.node. | sed -n 's/.*ring0_addr (str) = //p')
-${sh`[ -z "$used" ] || echo "$used" | grep -qxF ${address} || echo ${reason}`}`,
-    hint: 'Run `systemctl stop pacemaker` on every controller, then `systemctl stop corosync` on each, then apply again.',
-    checks: 'checks that Corosync keeps its address',
-  });
 }
 
 function enabled({ host: { name } }: HostContext): readonly Resource[] {

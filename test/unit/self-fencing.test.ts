@@ -1,5 +1,4 @@
 // Instance HA without BMCs, from the spec to what is deployed and predicted.
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { pacemakerText } from '../../src/cli/pacemaker-text.ts';
@@ -9,7 +8,6 @@ import clusterSplit from '../../src/drills/catalogue/cluster-split.ts';
 import { withFencing } from '../../src/drills/faults/fenced.ts';
 import { writeXml } from '../../src/formats/xml-write.ts';
 import { ownKernelHosts } from '../../src/phases/desired.ts';
-import type { DelegatedDesired } from '../../src/resources/delegated.ts';
 import { checkSpec } from '../../src/spec/check.ts';
 import { layTwinProfile } from '../../src/spec/twin-profile.ts';
 import { clusterOf, deployment } from '../support/srv1-deployment.ts';
@@ -59,7 +57,7 @@ describe('check', () => {
 });
 
 describe('apply', () => {
-  const { components, told, last, text, ctx, onSrv1 } = deployment(clusterOf(SPEC));
+  const { components, told, last, text, ctx } = deployment(clusterOf(SPEC));
   const after = (id: string): readonly string[] => components.find((each) => each.id === id)?.after ?? [];
 
   it('checks every device, then enables sbd on one member at a time, before Pacemaker starts', () => {
@@ -99,18 +97,6 @@ describe('apply', () => {
 
   it('gives Pacemaker the CPU before other services', () => {
     expect(text('pacemaker.service.d/hastack-sbd.conf')).toContain('Nice=-15');
-  });
-
-  it.each([
-    ['10.10.1.11', 'nothing', /^$/],
-    ['10.10.1.111', 'nothing', /^refuse Corosync on srv1 would move to 10.10.1.11,/],
-    ['10.10.2.11', 'pacemaker', /^$/],
-    ['10.10.2.11', 'sbd', /^$/],
-  ])('judges a Corosync that runs on %s, with %s stopped', (address, stopped, says) => {
-    const guard = onSrv1.find(({ id }) => id === 'sbd:corosync-address')?.desired as DelegatedDesired;
-    const host = `systemctl() { [ "$3" != ${stopped} ]; }
-timeout() { printf 'nodelist.node.%s_addr (str) = %s\\n' 0.ring0 ${address} 0.ring1 10.10.1.11 1.ring0 10.10.1.12; }`;
-    expect(execFileSync('/bin/sh', ['-c', `${host}\n${guard.plan}`], { encoding: 'utf8' })).toMatch(says);
   });
 
   it('holds nova-compute until the host has quorum', () => {

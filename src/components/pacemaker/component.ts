@@ -24,6 +24,7 @@ import { hasMirror, mirroredUnits, priorityDropIn } from '../shared/mirror.ts';
 import { addressesFirst, mirrorMarkup, unitMarkup } from '../shared/mirror-cib.ts';
 import { witnessOf } from '../shared/witness.ts';
 import { hostLeaves, hostReturns } from './absence.ts';
+import { addressesStayUntilSbdStops } from './address-change.ts';
 import { COROSYNC_CONF, COROSYNC_PORT, corosyncConf, linkUses } from './corosync.ts';
 import { resourceRecovery } from './failed-resources.ts';
 import { fenceMonitor, fenceMonitorHealth } from './fence-monitor.ts';
@@ -33,7 +34,7 @@ import { lateJoin } from './late-join.ts';
 import { leaveAlone, watchAgain } from './leave-alone.ts';
 import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
 import { AUTHKEY, REMOTE_KEY, remoteNodes } from './remotes.ts';
-import { disableSbd, memberFencing, requireReady } from './self-fencing.ts';
+import { COROSYNC_RELOAD, disableSbd, memberFencing, requireReady, untilSbdStops } from './self-fencing.ts';
 import { watchdogFencing } from './watchdog.ts';
 import { agentPath, cloneId, unitResource } from './unit-agent.ts';
 import { nodeDeparture } from './departure.ts';
@@ -56,10 +57,10 @@ export default component({
   ports: (cluster) =>
     linkUses(cluster).map((use, link) => ({ port: COROSYNC_PORT + link, protocol: 'udp', use, from: 'members' })),
   steps: [
+    { on: 'each', inTurn: true, resources: disableSbd },
     { on: 'each', resources: files },
     { on: 'each', resources: daemons },
     { on: 'each', resources: joined },
-    { on: 'each', inTurn: true, resources: disableSbd },
     { on: 'each', resources: fenceMonitor },
     { on: 'each', resources: finishReboot },
     { on: 'one', resources: fencingFirst },
@@ -88,10 +89,11 @@ esac`,
 
 function files(ctx: HostContext): readonly Resource[] {
   return [
+    ...addressesStayUntilSbdStops(ctx),
     file({ path: '/etc/corosync/authkey', content: ctx.secret(AUTHKEY), mode: '0400', secret: true }),
     // The same for the connections to compute hosts.
     file({ path: REMOTE_KEY, content: ctx.secret(AUTHKEY), mode: '0440', group: 'haclient', secret: true }),
-    file({ path: COROSYNC_CONF, content: corosyncConf(ctx) }),
+    untilSbdStops(ctx, (each) => file({ path: COROSYNC_CONF, content: corosyncConf(each) })),
     file({ path: agentPath('everywhere'), content: UNIT_AGENT, mode: '0755' }),
     ...(hasMirror(ctx.cluster) ? [file({ path: agentPath('moving'), content: UNIT_AGENT, mode: '0755' })] : []),
     ipcBuffer(ctx),
@@ -139,7 +141,7 @@ function withoutThirdVote(): Resource {
 /** Every member has the same file by now; any of them has all read theirs again. */
 function joined(ctx: HostContext): readonly Resource[] {
   return [
-    runOnce({ name: 'corosync-reload', stamp: sha256Hex(corosyncConf(ctx)), script: 'corosync-cfgtool -R' }),
+    runOnce({ name: COROSYNC_RELOAD, stamp: sha256Hex(corosyncConf(ctx)), script: 'corosync-cfgtool -R' }),
     runOnce({
       name: 'pacemaker-controller',
       unless: CONTROLLER,

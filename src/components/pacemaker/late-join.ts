@@ -6,6 +6,7 @@ import type { Resource } from '../../model/resource.ts';
 import { SELF_FENCE_SECONDS, membershipSeconds, usesSelfFencing } from '../../model/self-fencing.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
+import { untilSbdStops } from './self-fencing.ts';
 
 const WAIT = '/usr/local/lib/hastack/wait-after-boot';
 /** For the fence agent to end, and for the cluster to tell of it. */
@@ -18,15 +19,16 @@ left=$(($1 - $(cut -d. -f1 /proc/uptime) + $(cut -d' ' -f22 /proc/1/stat) / $(ge
 `;
 
 export function lateJoin(ctx: HostContext): readonly Resource[] {
+  return [file({ path: WAIT, content: WAIT_SCRIPT, mode: '0755' }), untilSbdStops(ctx, dropIn)];
+}
+
+function dropIn(ctx: HostContext): Resource {
   const totem = ctx.overrides('corosync.conf')['totem'] ?? {};
   const fencing = TOLD_SECONDS + (usesSelfFencing(ctx.cluster) ? SELF_FENCE_SECONDS : 0);
   const seconds = Math.ceil(membershipSeconds(ctx.cluster, totem)) + fencing;
-  return [
-    file({ path: WAIT, content: WAIT_SCRIPT, mode: '0755' }),
-    configFile(ctx, {
-      path: '/etc/systemd/system/corosync.service.d/hastack-late-join.conf',
-      format: 'systemd',
-      tree: { Service: { ExecStartPre: `-${WAIT} ${seconds}`, TimeoutStartSec: String(seconds + 90) } },
-    }),
-  ];
+  return configFile(ctx, {
+    path: '/etc/systemd/system/corosync.service.d/hastack-late-join.conf',
+    format: 'systemd',
+    tree: { Service: { ExecStartPre: `-${WAIT} ${seconds}`, TimeoutStartSec: String(seconds + 90) } },
+  });
 }
