@@ -40,6 +40,8 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>(), whenBack = 
   const did: string[] = [];
   /** What libvirt answers, each time it is asked. */
   const guests: string[] = [];
+  /** Another controller is down once this was done. */
+  const votes = { lostAfter: 'nothing' };
   const said = (stdout: string) => ({ code: 0, stdout, stderr: '' });
   const answer =
     (host: string): FakeHandler =>
@@ -48,6 +50,9 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>(), whenBack = 
       if (lock !== undefined) return said(lock);
       if (text.startsWith('ls -1 /var/lib/hastack/marks')) return said(out.has(host) ? 'drained-keystone\n' : '');
       if (text.includes('list --uuid')) return said(guests.shift() ?? '');
+      if (/may-disconnect|corosync-quorumtool -s \| awk/.test(text) && did.includes(votes.lostAfter))
+        return { code: 1, stdout: '', stderr: 'another controller is down' };
+      if (text.includes('--force-confold')) did.push(`update ${host}`);
       if (text.includes('systemctl stop pacemaker')) did.push(`${host} leaves`);
       if (text.includes('systemctl start pacemaker')) did.push(`${host} returns`);
       if (text.includes('systemctl reboot')) {
@@ -76,7 +81,7 @@ function wellHosts(ill = new Set<string>(), out = new Set<string>(), whenBack = 
     emit: () => undefined,
     transport,
   };
-  return { clock, input, did, guests };
+  return { clock, input, did, guests, votes };
 }
 
 async function tend(
@@ -192,4 +197,34 @@ it('Pacemaker lets a host go that may be switched off, and takes it back before 
   await tend({ ...world, input }, { work: 'leave', hosts: ['ctl1'] });
   await tend({ ...world, input }, { work: 'return', hosts: ['ctl1'] });
   expect([...new Set(world.did)]).toEqual(['drain', 'ctl1 leaves', 'ctl1 returns', 'use']);
+});
+
+describe('with watchdog fencing, a controller fails', () => {
+  const services = { ...cluster.services, pacemaker: { hosts: HOSTS }, 'instance-ha': { fencing: 'watchdog' } };
+  const tendCtl1 = async (work: 'reboot' | 'update' | 'leave', failsAfter: string) => {
+    const world = wellHosts();
+    world.votes.lostAfter = failsAfter;
+    const input = { ...world.input, cluster: { ...cluster, services } };
+    const { error } = await tend({ ...world, input }, { work, hosts: ['ctl1'] });
+    return { error, did: [...new Set(world.did)] };
+  };
+
+  it.each([
+    ['reboot', 'drain', ['drain']],
+    ['reboot', 'ctl1 leaves', ['drain', 'ctl1 leaves']],
+    ['update', 'drain', ['drain']],
+    ['update', 'update ctl1', ['drain', 'update ctl1']],
+    ['leave', 'drain', ['drain']],
+    ['leave', 'ctl1 leaves', ['drain', 'ctl1 leaves']],
+  ] as const)('and stops the %s after "%s"', async (work, failsAfter, did) => {
+    expect(await tendCtl1(work, failsAfter)).toMatchObject({
+      error: { code: 'refused', message: 'ctl1 must stay up: another controller is down' },
+      did,
+    });
+  });
+
+  it('or none does, and Pacemaker stops before the reboot', async () => {
+    const did = ['drain', 'ctl1 leaves', 'reboot ctl1', 'ctl1 returns', 'use'];
+    expect(await tendCtl1('reboot', 'nothing')).toEqual({ error: undefined, did });
+  });
 });

@@ -49,6 +49,8 @@ export async function applyPhase(
     const planned = await planCluster(engine, run.desired, connections);
     if (planned.factsHash !== first.factsHash) engine.emit(planReady(planned.plan));
     await options.check?.(planned);
+    // Again: a controller may have failed while the operator read the plan.
+    await requireDrainedHosts({ ...engine, ...run.context, sessions: connections.sessions }, planned);
     await copyState(run, connections.sessions, 'missing');
     return { planned, outcome: await applyCluster(engine, planned, connections) };
   } finally {

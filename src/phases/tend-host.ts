@@ -1,5 +1,6 @@
 // One host taken out of use, worked on, and given back. Nobody else changes the cluster meanwhile, and a host goes only when
 // all others are well. Every step can be done again: what a killed run left is finished by the next.
+import { OTHERS_KEEP_QUORUM, mayDisconnect } from '../components/pacemaker/self-fencing.ts';
 import { lastWords } from '../engine/apply-batch.ts';
 import { reachAgain } from '../engine/connect.ts';
 import type { Connections } from '../engine/context.ts';
@@ -7,6 +8,8 @@ import { memberGroups } from '../engine/desired.ts';
 import { notYet, ready, waitUntil } from '../lib/poll.ts';
 import { HastackError } from '../model/error.ts';
 import type { HostWork } from '../model/operator-act.ts';
+import type { Script } from '../model/resource.ts';
+import { selfFencingHosts } from '../model/self-fencing.ts';
 import { noteAbsence } from '../operations/maintenance/absence.ts';
 import { emptyHost } from '../operations/maintenance/empty-host.ts';
 import { leaveGroups, othersOut, rejoinGroups } from '../operations/maintenance/groups.ts';
@@ -15,7 +18,6 @@ import type { CloudDesk } from '../operations/maintenance/moves.ts';
 import { awaitReplicas } from '../operations/maintenance/replicas.ts';
 import { requireNoGuests } from '../operations/maintenance/running-guests.ts';
 import { reboot } from '../remote/reboot.ts';
-import type { Session } from '../remote/transport.ts';
 import { UPDATE } from '../resources/updates-scripts.ts';
 import { currentOwner } from '../store/lock-owner.ts';
 import { awaitHealthy } from './await-healthy.ts';
@@ -69,13 +71,14 @@ export async function tendHost(run: Run, open: Open, tending: Tending): Promise<
     }
     if (work === 'leave') {
       await checkDrained(held, connections, host);
+      await requireSpareVote(held, connections, { host });
       await silence.leave(connections.sessions);
       isSilenced = false;
       await tellManager(held, connections, { host, that: 'hostLeaves' });
+      await requireSpareVote(held, connections, { host });
       return;
     }
-    if (work !== 'return')
-      await step('reboot', async () => rebootNow(held, locked, { host, session: connections.sessions.get(host) }));
+    if (work !== 'return') await step('reboot', async () => rebootNow(held, locked, { host, connections }));
     const now = await reachedAgain(held, open, host);
     await tellManager(held, now, { host, that: 'hostReturns' });
     await step('all is well', async () => {
@@ -192,6 +195,23 @@ async function tellManager(
   await stepOf(run, host, { name, act });
 }
 
+/** With watchdog fencing, hosts that lose quorum reset. Another one may have failed since the first check, hours ago. */
+async function requireSpareVote(
+  { context, engine }: Run,
+  { sessions }: Connections,
+  { host, check = OTHERS_KEEP_QUORUM }: { readonly host: string; readonly check?: Script },
+): Promise<void> {
+  if (managerOf(context.deployed)?.hosts.includes(host) !== true) return;
+  const result = await sessions.get(host)?.run(check, engine.signal);
+  if (result === undefined || result.code === 0) return;
+  throw new HastackError({
+    code: 'refused',
+    host,
+    message: `${host} must stay up: ${lastWords(result) || 'its votes could not be counted'}`,
+    hint: 'do not reboot it or switch it off. Bring back the controller that `hastack status` shows as down, then run the same command again',
+  });
+}
+
 function groupWork({ desired, engine: { signal } }: Run, { sessions }: Connections): GroupWork {
   return { desired, sessions, signal };
 }
@@ -212,8 +232,10 @@ async function checkDrained({ engine }: Run, { sessions }: Connections, host: st
   if (sessions.has(host)) await requireNoGuests(host, sessions.get(host), engine.signal);
 }
 
-async function update({ engine: { signal } }: Run, { sessions }: Connections, host: string): Promise<string> {
-  const result = await sessions.get(host)?.run(UPDATE, signal);
+async function update(run: Run, connections: Connections, host: string): Promise<string> {
+  // An upgrade of its package restarts Corosync.
+  await requireSpareVote(run, connections, { host });
+  const result = await connections.sessions.get(host)?.run(UPDATE, run.engine.signal);
   const said = result === undefined ? 'it does not answer' : lastWords(result);
   if (result?.code === 0) return said;
   throw new HastackError({
@@ -225,13 +247,19 @@ async function update({ engine: { signal } }: Run, { sessions }: Connections, ho
 }
 
 async function rebootNow(
-  { engine }: Run,
+  run: Run,
   { alone, release, signal }: Locked,
-  target: { readonly host: string; readonly session: Session | undefined },
+  { host, connections }: { readonly host: string; readonly connections: Connections },
 ): Promise<void> {
-  const { host } = target;
+  const { engine } = run;
   // Again: an owner can start a stopped instance on a disabled host.
-  await requireNoGuests(host, target.session, signal);
+  await requireNoGuests(host, connections.sessions.get(host), signal);
+  await requireSpareVote(run, connections, { host });
+  if (selfFencingHosts(run.input.cluster).includes(host)) {
+    // Pacemaker may take minutes to stop, and a shutdown that has begun cannot be called off.
+    await tellManager(run, connections, { host, that: 'hostLeaves' });
+    await requireSpareVote(run, connections, { host, check: mayDisconnect(host) });
+  }
   if (alone) await release();
   await reboot({
     host,
