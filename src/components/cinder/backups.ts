@@ -8,12 +8,12 @@ import { overriddenValues } from '../shared/timers.ts';
 import { volumeServiceMoves } from './moving.ts';
 
 export const BACKUP_DIRECTORY = '/var/lib/cinder/backup';
+export const PATH_OPTION = { file: 'cinder.conf', section: 'DEFAULT', option: 'backup_posix_path' } as const;
 
 /** False with Ceph, and when `config:` sends backups to a place of the operator's own. */
 export function backupsAreLocal(cluster: Cluster): boolean {
-  const isSet = (option: string): boolean =>
-    overriddenValues({ cluster }, { file: 'cinder.conf', section: 'DEFAULT', option }).length > 0;
-  return volumeStore(cluster) !== 'ceph' && !['backup_driver', 'backup_posix_path'].some(isSet);
+  const options = [PATH_OPTION, { ...PATH_OPTION, option: 'backup_driver' }];
+  return volumeStore(cluster) !== 'ceph' && options.every((each) => overriddenValues({ cluster }, each).length === 0);
 }
 
 export function backupOptions(cluster: Cluster): OptionTable {
@@ -34,11 +34,12 @@ export function backupOptions(cluster: Cluster): OptionTable {
 }
 
 /**
- * For the scheduler's unit. backup_use_same_host also sends a new backup to the host of its volume, but the volumes of
- * a DRBD pair belong to the cluster's name, which has no backup service.
+ * For the scheduler's unit. backup_use_same_host also sends a new backup to the host of its volume, but with
+ * backend_host, as on a DRBD pair, volumes belong to a name that has no backup service.
  */
 export function schedulerEnvironment(cluster: Cluster): OptionTable {
-  return backupsAreLocal(cluster) && volumeServiceMoves(cluster)
-    ? { Environment: 'OS_DEFAULT__BACKUP_USE_SAME_HOST=false' }
-    : {};
+  const { all, hosts } = cluster.overrides;
+  const sections = [all, ...Object.values(hosts)].flatMap((files) => Object.values(files[PATH_OPTION.file] ?? {}));
+  const hasBackendHost = volumeServiceMoves(cluster) || sections.some((section) => 'backend_host' in section);
+  return backupsAreLocal(cluster) && hasBackendHost ? { Environment: 'OS_DEFAULT__BACKUP_USE_SAME_HOST=false' } : {};
 }

@@ -9,6 +9,7 @@ import { clusterComponents } from '../../phases/desired.ts';
 import { checkSpec, requireResolved } from '../../spec/check.ts';
 import { withoutHost } from '../../spec/without-host.ts';
 import { COMPONENTS } from '../registry.gen.ts';
+import { schedulerEnvironment } from './backups.ts';
 
 const SPEC = readFileSync('test/real/specs/local-storage.yaml', 'utf8');
 const IMAGES = '/var/lib/glance/images';
@@ -35,7 +36,7 @@ interface Case {
 function drained({ disks = {}, rows = '', spec = SPEC }: Case): readonly string[] {
   return drainsOf(spec, 'sto2').flatMap(({ work }) => {
     const views = work.hosts.map((name) => {
-      const host = stubHost({ [IMAGES]: 'images', [BACKUPS]: 'backup' });
+      const host = stubHost({ [IMAGES]: 'images', [BACKUPS]: 'backup', '/mnt/nas': 'nas' });
       onTestFinished(() => host.remove());
       host.stub('mariadb', `printf '${rows}'`);
       host.run(disks[name] ?? '');
@@ -46,7 +47,7 @@ function drained({ disks = {}, rows = '', spec = SPEC }: Case): readonly string[
     });
     const decision = work.decide(views, { without: [], waited: 100 });
     if (decision.kind === 'nothing-to-do') return [];
-    return [decision.kind === 'steps' ? decision.steps[0].script.text : decision.reason];
+    return [decision.kind === 'steps' ? decision.steps[0].script.text : decision.reason.replace(/"\/.*host-\w+/, '"')];
   });
 }
 
@@ -62,15 +63,17 @@ describe('a Cinder host', () => {
   it('stays while it has the files of a backup that Cinder assigns to another host', () => {
     const backup = `mkdir -p ${BACKUPS}/ab/cd; echo data >${BACKUPS}/ab/cd/volume_1`;
     expect(drained({ disks: { sto2: backup }, rows: 'backups\\tsto1\\t1\\n' })).toEqual([
-      `only sto2 has 1 file of volume backups in ${BACKUPS}, such as volume_1`,
+      'only sto2 has 1 file of volume backups, such as "/backup/ab/cd/volume_1"',
     ]);
     expect(drained({ disks: { sto2: backup, sto1: backup } })).toEqual([]);
   });
 
-  it('is not held by backups that config: sends elsewhere', () => {
-    const rows = 'backups\\tsto2\\t1\\n';
+  it('is held by backups in a directory from config: unless that is shared', () => {
+    const [rows, backup] = ['backups\\tsto2\\t1\\n', 'echo data >/mnt/nas/volume_1'];
     const spec = `${SPEC}config: { cinder.conf: { DEFAULT: { backup_posix_path: /mnt/nas } } }\n`;
-    expect([drained({ rows }), drained({ rows, spec })]).toEqual([['only sto2 can serve 1 volume backup'], []]);
+    expect(drained({ rows })).toEqual(['only sto2 can serve 1 volume backup']);
+    expect(drained({ rows, spec, disks: { sto2: backup } })).toEqual([expect.stringContaining('/nas/volume_1')]);
+    expect(drained({ rows, spec, disks: { sto2: backup, sto1: backup } })).toEqual([]);
   });
 
   it('is not asked for its files when it is off', () => {
@@ -84,13 +87,19 @@ describe('a host from which the spec has taken', () => {
     expect(drained({ spec, rows: 'own\\tsto2@lvm#lvm\\t2\\n' })).toEqual(['only sto2 can serve 2 volumes']);
   });
 
+  it('Cinder stays while Cinder still runs there', () => {
+    const [spec, rows] = [SPEC.replace('hosts: [sto1, sto2]', 'hosts: [sto1]'), 'up\\tsto2@lvm\\t7\\n'];
+    expect([drained({ spec, rows }), drained({ rows })]).toEqual([[expect.stringMatching(/^Cinder still runs/)], []]);
+  });
+
   it.each([
     ['none', ':', 1],
     ['an interrupted copy', `echo da >${IMAGES}/3f2a`, 1],
+    ['a misplaced copy', `mkdir ${IMAGES}/images; echo data >${IMAGES}/images/3f2a`, 1],
     ['a complete copy', `echo data >${IMAGES}/3f2a`, 0],
   ])('Glance, whose new host has %s of its image', (_case, srv1, refusals) => {
     expect(drained({ disks: { sto2: `echo data >${IMAGES}/3f2a`, srv1 } })).toEqual(
-      Array.from({ length: refusals }, () => `only sto2 has 1 file of images in ${IMAGES}, such as 3f2a`),
+      Array.from({ length: refusals }, () => 'only sto2 has 1 file of images, such as "/images/3f2a"'),
     );
   });
 
@@ -98,4 +107,12 @@ describe('a host from which the spec has taken', () => {
     const sto2 = `printf '#!/bin/sh\\nexit 1' >${IMAGES}/../bin/find; chmod +x ${IMAGES}/../bin/find`;
     expect(drained({ disks: { sto2 } })).toContain('glance: failed');
   });
+});
+
+it('new backups follow their volumes, unless backend_host gives those another name', () => {
+  const renamed = `${SPEC}config: { cinder.conf: { lvm: { backend_host: array } } }\n`;
+  expect([SPEC, renamed].map((text) => schedulerEnvironment(clusterOf(text)))).toEqual([
+    {},
+    { Environment: 'OS_DEFAULT__BACKUP_USE_SAME_HOST=false' },
+  ]);
 });

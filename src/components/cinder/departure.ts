@@ -11,13 +11,14 @@ import { sh } from '../../remote/shell.ts';
 import { DONE, asking, next, withDatabase } from '../shared/departure.ts';
 import { checkLocalFiles } from '../shared/local-files.ts';
 import { hasMirror } from '../shared/mirror.ts';
-import { BACKUP_DIRECTORY, backupsAreLocal } from './backups.ts';
+import { BACKUP_DIRECTORY, PATH_OPTION, backupsAreLocal } from './backups.ts';
 
-/** Rows of `KIND HOST DETAIL`. A volume's host is `HOST@BACKEND#POOL`. */
+/** Rows of `KIND HOST DETAIL`. A volume's host is `HOST@BACKEND#POOL`. 60 s is Cinder's default service_down_time. */
 const RECORDS = `SELECT IF(cluster_name IS NULL, 'own', 'shared'), host, COUNT(*) FROM cinder.volumes WHERE deleted = 0 GROUP BY 1, 2
 UNION ALL SELECT 'backups', host, COUNT(*) FROM cinder.backups WHERE deleted = 0 GROUP BY 2
 UNION ALL SELECT 'service', host, s.binary FROM cinder.services s WHERE deleted = 0
-UNION ALL SELECT 'enabled', host, id FROM cinder.services WHERE deleted = 0 AND NOT disabled`;
+UNION ALL SELECT 'enabled', host, id FROM cinder.services WHERE deleted = 0 AND NOT disabled
+UNION ALL SELECT 'up', host, id FROM cinder.services WHERE deleted = 0 AND updated_at > UTC_TIMESTAMP() - INTERVAL 60 SECOND`;
 
 const MANAGE = 'runuser -u cinder -- cinder-manage';
 
@@ -29,11 +30,20 @@ interface Place {
   readonly on: string;
 }
 
+const BACKUP_FILES = {
+  id: 'cinder',
+  directory: BACKUP_DIRECTORY,
+  option: PATH_OPTION,
+  contents: 'volume backups',
+  hint: `copy them to the same path, keeping the owner, on the host that \`${MANAGE} backup list\` names for the backup in their name; delete those of backups that it does not list`,
+};
+
 export function cinderDeparture(ctx: ClusterContext, leaving: Leaving): Departure {
+  const { cluster } = ctx;
   const { host, staying } = leaving;
   const isMember = ctx.members('cinder').some(({ name }) => name === host);
   // Cinder has never left the two servers of a DRBD pair, of which only the primary reaches the database.
-  if (!isMember && hasMirror(ctx.cluster)) return { tasks: [] };
+  if (!isMember && hasMirror(cluster)) return { tasks: [] };
   const place = { host, on: withDatabase(staying, ctx.members('galera')) };
   const work = (decide: (place: Place, rows: readonly Row[]) => RecoveryVerdict) =>
     asking({
@@ -42,22 +52,20 @@ export function cinderDeparture(ctx: ClusterContext, leaving: Leaving): Departur
       read: sh`timeout 30 mariadb -N -e ${RECORDS}`,
       decide: (text) => decide(place, rowsOf(text, host)),
     });
-  const isLocal = backupsAreLocal(ctx.cluster);
-  const local = isLocal ? ['own', 'backups'] : ['own'];
+  const holding = ['own', ...(backupsAreLocal(cluster) ? ['backups'] : []), ...(isMember ? [] : ['up'])];
   const check = work((_place, rows) =>
     held(
       place,
-      rows.filter(([kind]) => local.includes(kind)),
+      rows.filter(([kind]) => holding.includes(kind)),
     ),
   );
-  const hint = `${backupsHint(place)}. Delete the files of backups that Cinder no longer lists`;
-  const files = { id: 'cinder', directory: BACKUP_DIRECTORY, contents: 'volume backups', hint };
-  const takesVolumes = volumeStore(ctx.cluster) !== 'ceph' && isMember;
+  const inCeph = volumeStore(cluster) === 'ceph';
+  const disabling = { stage: 'drain', does: 'disable its Cinder services', work: work(disable) } as const;
   return {
     tasks: [
-      ...(takesVolumes ? [{ stage: 'drain', does: 'disable its Cinder services', work: work(disable) } as const] : []),
+      ...(isMember && !inCeph ? [disabling] : []),
       { stage: 'drain', does: 'check that no volume or backup depends on it', work: check },
-      ...(isLocal ? checkLocalFiles(leaving, files) : []),
+      ...(inCeph ? [] : checkLocalFiles(cluster, leaving, BACKUP_FILES)),
       {
         stage: 'leave',
         does: "hand its volumes' records to another host",
@@ -90,16 +98,21 @@ function disable({ host, on }: Place, rows: readonly Row[]): RecoveryVerdict {
   return next({ host: on, does: `disable Cinder's services on ${host}`, script });
 }
 
-function held(place: Place, [first]: readonly Row[]): RecoveryVerdict {
+function held({ host, on }: Place, [first]: readonly Row[]): RecoveryVerdict {
   if (first === undefined) return DONE;
   const [kind, , count] = first;
+  if (kind === 'up') {
+    const reason = `Cinder still runs on ${host}, though the spec does not put it there`;
+    return { kind: 'refuse', reason, hint: 'run `hastack apply`, which stops it, and wait a minute' };
+  }
   const [noun, hint] =
-    kind === 'own' ? ['volume', 'move them with `openstack volume migrate`'] : ['volume backup', backupsHint(place)];
-  return { kind: 'refuse', reason: `only ${place.host} can serve ${plural(Number(count), noun)}`, hint };
-}
-
-function backupsHint({ host, on }: Place): string {
-  return `copy ${BACKUP_DIRECTORY} to ${on}, keeping the owner, and run there: ${MANAGE} backup update_backup_host --currenthost ${host} --newhost ${on}`;
+    kind === 'own'
+      ? ['volume', `move them with \`openstack volume migrate\`, for which Cinder must run on ${host}`]
+      : [
+          'volume backup',
+          `run on ${on}: ${MANAGE} backup update_backup_host --currenthost ${host} --newhost ${on}. Then copy their files there from ${BACKUP_DIRECTORY}, keeping the owner; or delete the backups`,
+        ];
+  return { kind: 'refuse', reason: `only ${host} can serve ${plural(Number(count), noun)}`, hint };
 }
 
 /** The services go last, so a run that was killed repeats update_service. */

@@ -6,6 +6,8 @@ import { NAME, imagesOf, storeOf } from './config.ts';
 
 export function glanceDeparture({ cluster }: ClusterContext, leaving: Leaving): Departure {
   if (storeOf(cluster) !== 'file') return { tasks: [] };
-  const hint = `copy them to the same directory on ${leaving.staying[0]}, keeping the owner; or delete those that \`openstack image show\` no longer finds`;
-  return { tasks: checkLocalFiles(leaving, { id: NAME, directory: imagesOf(cluster), contents: 'images', hint }) };
+  const hint = `copy them to the same path on ${leaving.staying[0]}, keeping the owner; or delete those that \`openstack image show\` no longer finds`;
+  const option = { file: 'glance-api.conf', section: 'file', option: 'filesystem_store_datadir' };
+  const files = { id: NAME, directory: imagesOf(cluster), option, contents: 'images', hint };
+  return { tasks: checkLocalFiles(cluster, leaving, files) };
 }
