@@ -20,7 +20,7 @@ const PROGRAMS = {
   '/bin/corosync-cmapctl': 'cat cmap',
   '/bin/corosync-quorumtool': 'cat quorum',
   '/bin/corosync-cfgtool': 'cp etc/corosync/corosync.conf loaded',
-  [SBD_MEMBER]: 'case $1 in is-needed) [ -e relied-on ] ;; disable) rm "$0" ;; esac',
+  [SBD_MEMBER]: 'case $1 in may-stay) [ -e relied-on ] ;; disable) rm "$0" ;; esac',
 };
 
 function host(files: Readonly<Record<string, string>>) {

@@ -112,7 +112,23 @@ turn_on() {
   await_join
 }
 
+never_ran() { [ -e "$held/pacemaker.service" ] && ! runs sbd; }
+# By maintenance, or by a turn_off that was killed.
+is_stopped() { is_deployed && ! runs pacemaker; }
+is_needed() { is_relied_on "$host" || [ $? != 105 ]; }
+
 turn_off() {
+  if never_ran; then
+    switch disable
+    rm -f "$0"
+    return
+  fi
+  # Only a running Pacemaker can tell whether it relies on the watchdog.
+  if is_stopped; then
+    systemctl start pacemaker
+    await_join
+    ! is_needed || return 0
+  fi
   require_quorum
   timeout 20 crm_attribute --node "$host" --name $ready --delete >/dev/null 2>&1 || ! runs pacemaker
   stop_both
@@ -141,7 +157,7 @@ case $1 in
       is_relied_on "$host" || is_ready "$host" ||
         fail "watchdog fencing stays off until sbd runs on $host: bring it back, and run hastack apply again"
     done ;;
-  is-needed) is_relied_on "$host" || [ $? != 105 ] ;;
+  may-stay) ! never_ran && ! is_stopped && is_needed ;;
   disable) turn_off ;;
   *) fail "unknown command: $1" ;;
 esac

@@ -176,8 +176,24 @@ describe('Pacemaker relies on the watchdogs', () => {
 
 describe('disabling', () => {
   it('waits until Pacemaker says that it no longer relies on the watchdog', () => {
-    const states = [{ ...RUNNING, 'relied-on': '' }, { 'active/corosync': '' }, RUNNING];
-    expect(states.map((files) => member(files).run('is-needed').status)).toEqual([0, 0, 1]);
+    const states = [{ ...RUNNING, 'relied-on': '' }, {}, RUNNING];
+    expect(states.map((files) => member(files).run('may-stay').status)).toEqual([0, 0, 1]);
+  });
+
+  it('finishes after a kill between the stop and the start', () => {
+    const { run, has } = member({ 'active/corosync': '', enabled: '' });
+    expect([run('may-stay').status, run('disable').status]).toEqual([1, 0]);
+    expect(['active/pacemaker', 'active/sbd', 'enabled', 'run'].map(has)).toEqual([true, false, false, false]);
+  });
+
+  it('keeps sbd when the Pacemaker that it had to start still relies on it', () => {
+    const { run, log } = member({ 'active/corosync': '', enabled: '', 'relied-on': '' });
+    expect([run('disable').status, run('may-stay').status, log()]).toEqual([0, 0, ['start pacemaker']]);
+  });
+
+  it('starts nothing on a host whose first deployment stopped before Pacemaker', () => {
+    const { run, log, has } = member({ 'held/pacemaker.service': '', enabled: '' });
+    expect([run('may-stay').status, run('disable').status, log(), has('run')]).toEqual([1, 0, ['disable sbd'], false]);
   });
 
   it('stops Pacemaker before sbd, and removes the program last', () => {
