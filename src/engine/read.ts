@@ -91,7 +91,8 @@ export async function readResources(
     const parsed = parsePart(part, results[index]);
     part.items.forEach((item, position) => {
       const reading = parsed[position] ?? { known: false, reason: 'the read said nothing about it' };
-      const undoError = givenUp.get(item.id);
+      // Only a change that has an undo clears that record.
+      const undoError = undoOf(context.kinds, item) === undefined ? undefined : givenUp.get(item.id);
       const open = reading.known && (unconfirmed.has(item.id) || undoError !== undefined);
       readings.set(
         item.id,
