@@ -70,9 +70,11 @@ RestartSec=5
 WantedBy=multi-user.target
 `;
 
+/** Each change restarts it twice, and systemd allows only five starts in 10 s by default. */
 const TIMER = `# Written by hastack.
 [Unit]
 Description=Time to confirm changes of the network
+StartLimitIntervalSec=0
 
 [Timer]
 OnActiveSec=${UNDO_SECONDS}

@@ -199,6 +199,11 @@ ip route add default via 192.0.2.254`);
         expect(run(confirmScript())).toMatchObject({ code: TAKEN_BACK, stderr: '' });
       });
 
+      it('can be armed many times in a row', () => {
+        expect(run(armScript([])).code).toBe(0);
+        expect(run(`set -e; for _ in $(seq 8); do ${startTimer()}; done`)).toMatchObject({ code: 0, stderr: '' });
+      });
+
       it('come back by themselves when the time is over', () => {
         const before = state();
         change(2);
