@@ -29,7 +29,7 @@ function computesReport(downAfter: number): HealthCheck {
     name: 'Nova lists its compute hosts as up',
     script: `down=$(${sh`mariadb --batch --skip-column-names -e ${query}`}) || exit 1
 [ -n "$down" ] || { echo 'none is down'; exit 0; }
-echo down: $down; exit 1`,
+echo compute hosts that Nova lists as down: $down; exit 1`,
     // Another host's failure must not stop work on this one.
     advisory: true,
   };
