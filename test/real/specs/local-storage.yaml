@@ -3,6 +3,8 @@ cluster: test-local
 release: epoxy
 networks:
   management: { cidr: 10.85.1.0/24, interface: eno1 }
+  external:
+    { cidr: 203.0.113.0/24, zone: edge, interface: eno2, gateway: 203.0.113.1, floating: 203.0.113.100-203.0.113.199 }
 vips:
   public: { network: management, address: 10.85.1.10 }
   internal: { network: management, address: 10.85.1.14 }
