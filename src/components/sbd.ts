@@ -42,12 +42,10 @@ export default component({
 function files(ctx: HostContext): readonly Resource[] {
   const { name } = ctx.host;
   const check = sbdMember('check-device', name);
-  const votes = sbdMember('check-votes', ...selfFencingHosts(ctx.cluster));
   return [
     addressesStay(ctx),
     file({ path: SBD_MEMBER, content: program, mode: '0755' }),
     runOnce({ name: 'watchdog-device', unless: check, script: check }),
-    runOnce({ name: 'quorum-stays', unless: votes, script: votes }),
     // sbd looks for its node by the host name. If that changed, it would find none and feed the watchdog for ever.
     file({
       path: '/etc/default/sbd',

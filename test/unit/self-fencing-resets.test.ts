@@ -20,7 +20,7 @@ const PROGRAMS = {
   '/bin/corosync-cmapctl': 'cat cmap',
   '/bin/corosync-quorumtool': 'cat quorum',
   '/bin/corosync-cfgtool': 'cp etc/corosync/corosync.conf loaded',
-  [SBD_MEMBER]: 'case $1 in may-stay) [ -e relied-on ] ;; disable) rm "$0" ;; esac',
+  [SBD_MEMBER]: 'case $1 in is-needed) [ -e relied-on ] ;; disable) rm "$0" ;; esac',
 };
 
 function host(files: Readonly<Record<string, string>>) {
@@ -84,14 +84,14 @@ describe('turning it off', () => {
   });
 });
 
-describe('new internal addresses', () => {
+describe('a new node list', () => {
   /** `running`: the end of each member's address in the running Corosync. The spec has 11, 12 and 13. */
-  function cmap(running: readonly number[], down = 0): string {
+  function cmap(running: readonly number[], ...down: readonly number[]): string {
     const node = (end: number, index: number): string => `nodelist.node.${index}.name (str) = srv${index + 1}
 nodelist.node.${index}.nodeid (u32) = ${end}
 nodelist.node.${index}.ring0_addr (str) = 10.10.1.${end}
 nodelist.node.${index}.ring1_addr (str) = 10.10.1.11
-runtime.members.${end}.status (str) = ${end === down ? 'left' : 'joined'}\n`;
+runtime.members.${end}.status (str) = ${down.includes(end) ? 'left' : 'joined'}\n`;
     return running.map(node).join('');
   }
   const refusal = (srv1: ReturnType<typeof host>, resources: readonly Resource[]): string => {
@@ -104,7 +104,7 @@ runtime.members.${end}.status (str) = ${end === down ? 'left' : 'joined'}\n`;
 
   it.each([
     ['none', { cmap: cmap([11, 12, 13]) }, /^$/],
-    ['none, without quorum', { cmap: cmap([11, 12], 12) }, /^$/],
+    ['none, without quorum', { cmap: cmap([11, 12, 13], 12, 13) }, /^$/],
     ['this host', { cmap: cmap([111, 12, 13]) }, MOVES],
     ['this host, whose Pacemaker apply would start', { cmap: cmap([21, 12, 13]), 'stopped-pacemaker': '' }, MOVES],
     ['all, with Corosync stopped', { cmap: cmap([21, 22, 23]), 'stopped-corosync': '' }, /^$/],
@@ -112,12 +112,23 @@ runtime.members.${end}.status (str) = ${end === down ? 'left' : 'joined'}\n`;
     ['one other', { cmap: cmap([11, 12, 23], 23) }, /^$/],
     ['one other, with the third down', { cmap: cmap([11, 12, 23], 12) }, /^refuse .* on srv3, so srv1/],
     ['one other, while a fourth leaves', { cmap: cmap([11, 12, 23, 14]) }, /^refuse .* on srv3, so srv1/],
-  ])('of %s', (_name, files, says) => {
+  ])('that moves %s', (_name, files, says) => {
     expect(refusal(host(files), ON)).toMatch(says);
   });
 
-  it('are refused until sbd is gone', () => {
-    const srv1 = host({ cmap: cmap([11, 22, 23]) });
+  it.each([
+    ['two that run', cmap([11, 12]), /^$/],
+    ['two, of which one is down', cmap([11, 12], 12), /^refuse .* no majority of 3 /],
+    ['one', cmap([11]), /^refuse .* no majority of 3 /],
+  ])('that grows to three from %s', (_name, running, says) => {
+    expect(refusal(host({ cmap: running }), ON)).toMatch(says);
+  });
+
+  it.each([
+    ['moves', cmap([11, 22, 23])],
+    ['adds', cmap([11])],
+  ])('that %s two members is refused until sbd is gone', (_name, running) => {
+    const srv1 = host({ cmap: running });
     expect(refusal(srv1, OFF)).toMatch(/^refuse /);
     srv1.remove(SBD_MEMBER);
     expect(refusal(srv1, OFF)).toBe('');

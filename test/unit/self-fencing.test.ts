@@ -68,7 +68,7 @@ describe('apply', () => {
         : [],
     );
     expect(runs).toEqual([
-      [false, 'run:watchdog-device', 'run:quorum-stays'],
+      [false, 'run:watchdog-device'],
       [true, 'run:sbd'],
     ]);
     expect(after('pacemaker')).toContain('sbd');

@@ -1,5 +1,6 @@
-// Refuses new internal addresses that would reset a self-fencing member. A running Corosync keeps its own address, and loses
-// the members that move. So it must not move itself, and the running members that stay must have quorum by themselves.
+// Refuses a node list that would reset a self-fencing member. A running Corosync keeps its own address, loses the members
+// that move, and counts new members before they can join. So it must not move itself, and the running members that stay
+// must have quorum by themselves.
 // A stopped Pacemaker is not enough: apply starts it again.
 // Manual: cmap_keys(7), nodelist.node and runtime.members
 import type { HostContext } from '../../model/component.ts';
@@ -26,6 +27,8 @@ END {
   if (moves) print "Corosync on " self " would move to " address[self] ", and controllers that lose each other reset"
   else if (moved != "" && (2 * votes <= known || 2 * votes <= members))
     print "Corosync would move to another address on " moved ", so " self " would lose quorum and reset"
+  else if (members > known && 2 * votes <= members)
+    print "the running controllers are no majority of " members " and would reset: add fewer at a time, with all present ones up"
 }`;
 
 export function addressesStay(ctx: HostContext): Resource {
@@ -35,8 +38,8 @@ export function addressesStay(ctx: HostContext): Resource {
 systemctl --quiet is-active corosync || exit 0
 timeout 20 corosync-cmapctl nodelist.node. runtime.members. |
 ${sh`awk -v self=${ctx.host.name} -v wanted=${wanted.join(' ')} ${JUDGE}`}`,
-    hint: 'Run `systemctl stop pacemaker` on every controller, then `systemctl stop corosync` on each, then apply again.',
-    checks: 'checks that Corosync keeps its addresses',
+    hint: 'To make the change at once, run `systemctl stop pacemaker` on every controller, then `systemctl stop corosync` on each, then apply again.',
+    checks: 'checks that Corosync keeps its addresses and its quorum',
   });
 }
 

@@ -44,15 +44,6 @@ check_device() {
     fail "another program uses $device: unset RuntimeWatchdogSec in /etc/systemd/system.conf, or stop the watchdog daemon"
 }
 
-# New members can join only after the present ones count them, which must not cost these their quorum.
-check_votes() {
-  runs corosync || return 0
-  known=$(corosync-cmapctl nodelist.node. | grep -c '\.nodeid ') || :
-  votes=$(corosync-quorumtool -s | sed -n 's/^Total votes: *//p')
-  [ "$1" -le "$known" ] || [ $((2 * votes)) -gt "$1" ] ||
-    fail "the $votes running controllers are no majority of $1 and would reset: add fewer at a time, with all present ones up"
-}
-
 # Before this member's Corosync stops or loses its network. Without quorum there is none left to lose.
 may_disconnect() {
   ! { runs sbd && runs pacemaker; } || fail 'its Pacemaker runs, so its watchdog would reset it'
@@ -141,7 +132,6 @@ turn_off() {
 host=$2
 case $1 in
   check-device) check_device ;;
-  check-votes) check_votes $(($# - 1)) ;;
   may-disconnect) may_disconnect ;;
   is-armed) is_armed ;;
   is-enabled) is_enabled && { ! is_deployed || is_armed || { runs sbd && ! runs pacemaker; }; } ;;
@@ -157,7 +147,7 @@ case $1 in
       is_relied_on "$host" || is_ready "$host" ||
         fail "watchdog fencing stays off until sbd runs on $host: bring it back, and run hastack apply again"
     done ;;
-  may-stay) ! never_ran && ! is_stopped && is_needed ;;
+  is-needed) ! never_ran && ! is_stopped && is_needed ;;
   disable) turn_off ;;
   *) fail "unknown command: $1" ;;
 esac

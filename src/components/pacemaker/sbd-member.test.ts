@@ -49,7 +49,6 @@ function member(files: Readonly<Record<string, string>>, device = '/dev/null') {
   const text = program
     .replace('device=/dev/watchdog', `device=${device}`)
     .replace(/^driver=.*/m, 'driver=driver')
-    .replace('corosync-cmapctl nodelist.node.', 'cat nodelist')
     .replaceAll('corosync-quorumtool -s', 'cat quorum')
     .replace('processes=/proc', 'processes=proc')
     .replace(`held=${HELD_DIRECTORY}`, 'held=held');
@@ -122,22 +121,6 @@ it.each([
 });
 
 it.each([
-  { votes: 3, wanted: 5, status: 0 },
-  { votes: 1, wanted: 3, status: 0 },
-  { votes: 2, wanted: 4, status: 1 },
-  { votes: 3, wanted: 7, status: 1 },
-])('exits $status when $votes of three run and the spec has $wanted', ({ votes, wanted, status }) => {
-  const nodelist = [0, 1, 2].map((index) => `nodelist.node.${index}.nodeid (u32) = 1\n`).join('');
-  const { run } = member({ ...RUNNING, nodelist, quorum: `Total votes:      ${votes}\n` });
-  expect(
-    run(
-      'check-votes',
-      Array.from({ length: wanted }, (_, index) => `srv${index}`),
-    ).status,
-  ).toBe(status);
-});
-
-it.each([
   [['corosync', 'sbd'], 3, 2, /^$/],
   [['corosync', 'sbd'], 4, 3, /^$/],
   [['corosync', 'sbd'], 1, 2, /^$/],
@@ -177,23 +160,23 @@ describe('Pacemaker relies on the watchdogs', () => {
 describe('disabling', () => {
   it('waits until Pacemaker says that it no longer relies on the watchdog', () => {
     const states = [{ ...RUNNING, 'relied-on': '' }, {}, RUNNING];
-    expect(states.map((files) => member(files).run('may-stay').status)).toEqual([0, 0, 1]);
+    expect(states.map((files) => member(files).run('is-needed').status)).toEqual([0, 0, 1]);
   });
 
   it('finishes after a kill between the stop and the start', () => {
     const { run, has } = member({ 'active/corosync': '', enabled: '' });
-    expect([run('may-stay').status, run('disable').status]).toEqual([1, 0]);
+    expect([run('is-needed').status, run('disable').status]).toEqual([1, 0]);
     expect(['active/pacemaker', 'active/sbd', 'enabled', 'run'].map(has)).toEqual([true, false, false, false]);
   });
 
   it('keeps sbd when the Pacemaker that it had to start still relies on it', () => {
     const { run, log } = member({ 'active/corosync': '', enabled: '', 'relied-on': '' });
-    expect([run('disable').status, run('may-stay').status, log()]).toEqual([0, 0, ['start pacemaker']]);
+    expect([run('disable').status, run('is-needed').status, log()]).toEqual([0, 0, ['start pacemaker']]);
   });
 
   it('starts nothing on a host whose first deployment stopped before Pacemaker', () => {
     const { run, log, has } = member({ 'held/pacemaker.service': '', enabled: '' });
-    expect([run('may-stay').status, run('disable').status, log(), has('run')]).toEqual([1, 0, ['disable sbd'], false]);
+    expect([run('is-needed').status, run('disable').status, log(), has('run')]).toEqual([1, 0, ['disable sbd'], false]);
   });
 
   it('stops Pacemaker before sbd, and removes the program last', () => {

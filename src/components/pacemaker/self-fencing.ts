@@ -77,7 +77,7 @@ export function disableSbd({ cluster, host: { name } }: HostContext): readonly R
   return [
     runOnce({
       name: 'no-sbd',
-      unless: `[ ! -e ${SBD_MEMBER} ] || ${sbdMember('may-stay', name)} ||
+      unless: `[ ! -e ${SBD_MEMBER} ] || ${sbdMember('is-needed', name)} ||
 { echo "stops sbd; Corosync's timeouts then follow the spec" >&3; false; }`,
       script: `${sh`rm -f ${runStampPath(COROSYNC_RELOAD)}`}\n${sbdMember('disable', name)}`,
       timeout: RESTART_SECONDS,
