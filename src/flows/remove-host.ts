@@ -165,7 +165,8 @@ async function review(removing: Removing, state: stages.HostState, plan: Plan): 
   const shown = { host, leavers, hasRecords: desk !== undefined, plan: { ...plan, changes, refusals: [] } };
   if (state === 'stopping') return { ...shown, instances: [] };
   if (state === 'serving') await stages.requireOthersHealthy(removing);
-  await Promise.all(drains.map(async (task) => reviewTask(stages.workOf(removing), task)));
+  // In turn: the fix for a later refusal can depend on the fix for an earlier one.
+  for (const task of drains) await reviewTask(stages.workOf(removing), task);
   const place = { cluster: run.input.cluster, host, isOff: state === 'off' };
   return { ...shown, instances: desk === undefined ? [] : await reviewInstances(desk, place) };
 }

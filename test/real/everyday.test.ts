@@ -8,7 +8,7 @@ import { consoleRun } from '../../src/lab/console.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import { MINUTES } from './support/lab-tools.ts';
 import { SPEC, TWINS } from './support/running-twins.ts';
-import { type StockClient, labOf, stockClient } from './support/stock-client.ts';
+import { type StockClient, labOf, restoreBackup, stockClient } from './support/stock-client.ts';
 import { withResidentTenant } from './support/tenant/hooks.ts';
 import { OFFSET, SECTOR, inGuest } from './support/tenant/records.ts';
 import { RESIDENT, loadState, tenantFile } from './support/tenant/state.ts';
@@ -134,10 +134,7 @@ describe.skipIf(TWINS === undefined)('everyday operations', { timeout: 20 * MINU
     await member.run(`volume backup create --name ${NAME} ${original}`);
     undo.push([member, `volume backup delete ${NAME}`]);
     await member.wait(`volume backup show ${NAME}`, 'available');
-    // The client of Debian 12 fails to print Cinder's answer, after the restore has begun.
-    await member
-      .run(`volume backup restore --force ${NAME} ${restored}`)
-      .catch((error) => expect(String(error)).toContain('non-iterable VolumeBackupsRestore'));
+    await restoreBackup(member, NAME, restored);
     await member.wait(`volume show ${restored}`, 'available');
     expect(await digest(restored)).toBe(await digest(original));
   });

@@ -7,7 +7,7 @@ import { parseDocument } from 'yaml';
 import { MINUTES } from './support/lab-tools.ts';
 import { expectNoRecords, on, removeHost, resized, said, settle, shown } from './support/resizing.ts';
 import { SPEC, TWINS } from './support/running-twins.ts';
-import { labOf, stockClient } from './support/stock-client.ts';
+import { labOf, restoreBackup, stockClient } from './support/stock-client.ts';
 import type { StockClient } from './support/stock-client.ts';
 import { soon } from './support/twin-cloud.ts';
 
@@ -37,7 +37,7 @@ describe.skipIf(TWINS === undefined)('a host with data on its own disk', { timeo
   }
 
   async function restore(): Promise<void> {
-    await client.run('volume backup restore --force kept target');
+    await restoreBackup(client, 'kept', 'target');
     await client.wait('volume show target', 'available');
     await client.wait('volume backup show kept', 'available');
   }
@@ -51,7 +51,17 @@ describe.skipIf(TWINS === undefined)('a host with data on its own disk', { timeo
     expect(await backupHost()).toBe('sto2');
   });
 
-  it('2: is not removed while it has the volume or the backup', async () => {
+  it('2: is not removed while Glance runs only there', async () => {
+    writeFileSync(`${SPEC}.image`, IMAGE);
+    await client.run(`image create --disk-format raw --file ${SPEC}.image kept`);
+    expect(await refusal()).toContain('sto2 is the only host in services.glance.hosts');
+    const spec = parseDocument(readFileSync(resized(), 'utf8'));
+    spec.setIn(['services', 'glance', 'hosts'], ['srv1']);
+    writeFileSync(resized(), spec.toString());
+    await shown('apply', '--yes', '--lab', resized());
+  });
+
+  it('3: is not removed while it has the volume, the backup or the image', async () => {
     expect(await refusal()).toContain('only sto2 can serve 1 volume');
     expect(await client.run('volume service list')).not.toContain('disabled');
     await client.run('volume delete source');
@@ -61,15 +71,6 @@ describe.skipIf(TWINS === undefined)('a host with data on its own disk', { timeo
     await on('sto1', /runuser .* --newhost sto1/.exec(message)?.[0] ?? 'false');
     expect(await refusal()).toMatch(/only sto2 has \d files of volume backups/);
     await copy(BACKUPS, 'sto1');
-  });
-
-  it('3: is not removed while it has an image from before Glance moved', async () => {
-    writeFileSync(`${SPEC}.image`, IMAGE);
-    await client.run(`image create --disk-format raw --file ${SPEC}.image kept`);
-    const spec = parseDocument(readFileSync(resized(), 'utf8'));
-    spec.setIn(['services', 'glance', 'hosts'], ['srv1']);
-    writeFileSync(resized(), spec.toString());
-    await shown('apply', '--yes', '--lab', resized());
     expect(await refusal()).toContain('only sto2 has 1 file of images');
     await copy(IMAGES, 'srv1');
   });

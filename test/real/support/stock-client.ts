@@ -75,3 +75,10 @@ export function stockClient(lab: Lab, cloudsFile: string = adminCloudsFile(lab))
   };
   return client;
 }
+
+/** Starts the restore. The client of Debian 12 then fails to print Cinder's answer. */
+export async function restoreBackup(client: StockClient, backup: string, volume: string): Promise<void> {
+  await client.run(`volume backup restore --force ${backup} ${volume}`).catch((error: unknown) => {
+    if (!String(error).includes('non-iterable VolumeBackupsRestore')) throw error;
+  });
+}
