@@ -40,6 +40,8 @@ interface Options {
   /** Gets every script and request, as something that can be done to another cloud. */
   readonly onCall?: (call: Call) => void;
   readonly away?: readonly string[];
+  /** Scripts that match are answered late. */
+  readonly slow?: RegExp;
   readonly isOff?: boolean;
   readonly power?: 'on';
   /** Of the smaller cluster's plan. */
@@ -55,9 +57,13 @@ async function remove(cloud: ShrinkingCloud, options: Options = {}) {
     options.onCall?.(act);
     return answer;
   };
-  const transport = new FakeTransport(
-    new Map(HOSTS.map((host): [string, FakeHandler] => [host, (script) => call((on) => on.answer(host, script))])),
-  );
+  const handler =
+    (host: string): FakeHandler =>
+    async (script) => {
+      if (options.slow?.test(script.text)) await clock.sleep(1000);
+      return call((on) => on.answer(host, script));
+    };
+  const transport = new FakeTransport(new Map(HOSTS.map((host) => [host, handler(host)])));
   for (const host of away) transport.cut(host);
   const emit = (): void => undefined;
   const input = { cluster: context.cluster, command: 'host remove', stateRoot: '', clock, random: systemRandom, emit };
@@ -216,6 +222,15 @@ describe('nothing is changed', () => {
       (cloud) => cloud.osds.set('rack1', { weight: 1, data: 2 }).delete('srv1'),
       {},
       /has no host srv1/,
+    ],
+    [
+      'several services object, with the reason of the first, even if it answers last',
+      (cloud) => {
+        cloud.volumes.push('own\tsrv1@lvm#lvm\t2');
+        cloud.osds.set('rack1', { weight: 1, data: 2 }).delete('srv1');
+      },
+      { slow: /cinder\.volumes/ },
+      /only srv1 can serve 2 volumes/,
     ],
     ['its instances do not fit', (cloud) => (cloud.nova.freeMiB = 512), {}, /do not fit/],
     [
