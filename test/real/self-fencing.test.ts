@@ -88,7 +88,8 @@ describe.skipIf(TWINS === undefined)('three servers without BMCs', { timeout: 60
     const [before, othersBefore] = [await bootIds([host]), await bootIds(others)];
     await cutOff(host);
     await soon('the fencing begins', async () => {
-      expect(await on(others[0] ?? '', `stonith_admin --history ${host} --output-as xml`)).toContain('"pending"');
+      const history = await on(others[0] ?? '', `stonith_admin --history ${host} --verbose --output-as xml`);
+      expect(history).toContain('"pending"');
     });
     await healFaults(lab);
     await soon('it is reset', async () => expect(await bootIds([host])).not.toEqual(before), 5 * MINUTES);
