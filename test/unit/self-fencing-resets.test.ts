@@ -9,6 +9,7 @@ import { kindOf } from '../../src/engine/context.ts';
 import type { Resource } from '../../src/model/resource.ts';
 import type { DelegatedDesired } from '../../src/resources/delegated.ts';
 import { resourceKinds } from '../../src/resources/registry.ts';
+import { withHostsLike } from '../real/support/more-hosts.ts';
 import { clusterOf, deployment } from '../support/srv1-deployment.ts';
 
 const SPEC = readFileSync('test/real/specs/no-bmc.yaml', 'utf8');
@@ -122,6 +123,12 @@ runtime.members.${end}.status (str) = ${down.includes(end) ? 'left' : 'joined'}\
     ['one', cmap([11]), /^refuse .* no majority of 3 /],
   ])('that grows to three from %s', (_name, running, says) => {
     expect(refusal(host({ cmap: running }), ON)).toMatch(says);
+  });
+
+  it('that grows to four needs all three, since half is no majority', () => {
+    const four = deployment(clusterOf(withHostsLike(SPEC, 'srv3', [5]))).onSrv1;
+    expect(refusal(host({ cmap: cmap([11, 12, 13]) }), four)).toBe('');
+    expect(refusal(host({ cmap: cmap([11, 12, 13], 13) }), four)).toMatch(/^refuse .* no majority of 4 /);
   });
 
   it.each([
