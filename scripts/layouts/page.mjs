@@ -74,7 +74,7 @@ function drillTable(drills) {
     ...drills.flatMap((drill) => {
       const probes = Object.entries(drill.measured);
       const first = `| ${drill.name} | ${drill.target.replaceAll('host/', '')}`;
-      const last = `${drill.lostWrites} | ${drill.verdict} |`;
+      const last = `${drill.lostWrites} | ${drill.verdict}${neededTolerance(drill) ? ', with tolerance' : ''} |`;
       // One that was refused has measured nothing.
       if (probes.length === 0) return [`${first} | | | | ${last}`];
       return probes.map(([probe, seconds], at) =>
@@ -86,9 +86,18 @@ function drillTable(drills) {
       );
     }),
     ...drills
-      .filter(({ verdict }) => verdict !== 'pass')
+      .filter((drill) => drill.verdict !== 'pass' || neededTolerance(drill))
       .flatMap(({ name, reason }) => ['', `${name}: ${cell(reason)}`]),
   ];
+}
+
+/**
+ * The drill passed, but missed a limit that holds for real servers.
+ * @param {{ reason: string }} drill
+ * @returns {boolean}
+ */
+function neededTolerance({ reason }) {
+  return reason.includes("passed only with the twins'");
 }
 
 function range(predicted) {

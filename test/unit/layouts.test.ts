@@ -119,6 +119,23 @@ describe('npm run layouts', () => {
     expect(page).toContain('Rehearsed on');
   });
 
+  it("marks a drill that needed the twins' tolerance, with the limit that it missed", async () => {
+    const reason = "passed only with the twins' 3x tolerance: recovery took 562 s, allowed are 300 s";
+    const passed = { ...REPORT.drills[0], verdict: 'pass' };
+    const drills = [
+      { ...passed, name: 'quick', reason: 'no acknowledged write lost' },
+      { ...passed, name: 'slow', reason },
+    ];
+    writeFileSync(join(root, 'report.json'), JSON.stringify({ ...REPORT, drills }));
+    answer();
+    await layouts('ceph');
+    const page = read(PAGE);
+    expect(page).toMatch(/^\| quick \|.* \| pass \|$/m);
+    expect(page).toMatch(/^\| slow \|.* \| pass, with tolerance \|$/m);
+    expect(page).toContain(`\nslow: ${reason}\n`);
+    expect(page).not.toContain('\nquick: ');
+  });
+
   it('prints every step, and activity only when nothing was printed recently', async () => {
     answer();
     expect((await layouts('ceph')).out).toContain(
