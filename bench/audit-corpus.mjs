@@ -17,7 +17,7 @@ const [{ measureSite }, { RULE_FAMILIES }, { Estate }, { audit }, { readPaths },
     load('audit/estate.js'),
     load('audit/run.js'),
     load('sources/read-paths.js'),
-    load('phases/rendered-files.js'),
+    load('operations/check/rendered-files.js'),
   ]);
 const [{ PRESETS }, { initText }, { checkSpec }] = await Promise.all([
   load('spec/presets/all.js'),

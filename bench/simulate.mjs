@@ -19,7 +19,7 @@ const load = (path) => import(new URL(path, built));
 const [{ checkSpec }, { predictedFailures }, { COMPONENTS }, { Evaluator }, { simulate }, { bruteForce }] =
   await Promise.all([
     load('spec/check.js'),
-    load('phases/predict.js'),
+    load('operations/simulate/predict.js'),
     load('components/registry.gen.js'),
     load('simulate/evaluator.js'),
     load('simulate/simulate.js'),

@@ -11,8 +11,8 @@ const load = (path) => import(new URL(`../build/${path}`, import.meta.url));
 const [{ checkSpec }, { COMPONENTS }, { rulesOfCluster }, { agreements, ALLOWED_OUTSIDE }] = await Promise.all([
   load('spec/check.js'),
   load('components/registry.gen.js'),
-  load('phases/predict.js'),
-  load('phases/agreement.js'),
+  load('operations/simulate/predict.js'),
+  load('operations/drill/agreement.js'),
 ]);
 
 const spec = process.argv[2] ?? 'examples/three-controllers.yaml';

@@ -11,7 +11,7 @@ const [{ checkSpec }, { initText }, { PRESETS }, { simulateCluster }] = await Pr
   load('spec/check.js'),
   load('spec/init.js'),
   load('spec/presets/all.js'),
-  load('phases/simulate.js'),
+  load('operations/simulate/simulate.js'),
 ]);
 const [{ layoutDrawing }, { answersFor }, { cloudText }] = await Promise.all([
   load('render/layout-drawing.js'),

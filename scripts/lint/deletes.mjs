@@ -14,7 +14,7 @@ const UNCHECKED = [
   'drills/queue-account.ts',
   'lab/redfish.ts',
   'net/',
-  'phases/host-silence.ts',
+  'operations/monitoring/host-silence.ts',
   'resources/',
 ];
 

@@ -7,7 +7,16 @@
 import { dirname, join, relative, sep } from 'node:path';
 
 import { DESTRUCTIVE, mayDelete } from './deletes.mjs';
-import { AMBIENT_FILES, forbidden, IO_FILES, IO_MODULES, IO_ROOMS, NET_PACKAGES, roomOf } from './rooms.mjs';
+import {
+  AMBIENT_FILES,
+  forbidden,
+  forbiddenOperation,
+  IO_FILES,
+  IO_MODULES,
+  IO_ROOMS,
+  NET_PACKAGES,
+  roomOf,
+} from './rooms.mjs';
 
 const AMBIENT_CALLS = {
   Date: ['now'],
@@ -52,7 +61,7 @@ const rooms = {
         ? target.startsWith('../package.json')
           ? undefined
           : `src/ must not import ${specifier}, which is outside it`
-        : forbidden(roomOf(from), roomOf(target));
+        : (forbidden(roomOf(from), roomOf(target)) ?? forbiddenOperation(from, target));
       if (message !== undefined) context.report({ node, message });
     });
   },

@@ -24,12 +24,11 @@ export const ROOMS = {
   components: { level: 3 },
   checks: { level: 3 },
   drills: { level: 3, also: ['components', 'checks'] },
-  operations: { level: 3, also: ['components', 'checks'] },
   audit: { level: 3, also: ['components', 'checks'] },
   doctor: { level: 3, also: ['components', 'checks'] },
 
-  phases: { level: 4 },
-  flows: { level: 4, also: ['phases'] },
+  run: { level: 4 },
+  operations: { level: 4, also: ['run'] },
   render: { level: 4, only: ['model', 'lib'] },
   console: { level: 4, only: ['model', 'lib'] },
 
@@ -38,6 +37,25 @@ export const ROOMS = {
   portal: { level: 5, only: ['model', 'lib', 'net', 'openstack', 'console', 'server'] },
 
   main: { level: 6 },
+};
+
+/** The operations that an operation builds on. Any other import between folders of operations/ is refused. */
+const BUILDS_ON = {
+  apply: ['check', 'cloud', 'maintenance'],
+  cloud: ['verify'],
+  diagnose: ['status'],
+  drill: ['recover', 'simulate', 'verify'],
+  import: ['cloud', 'verify'],
+  logs: ['diagnose'],
+  maintenance: ['cloud', 'monitoring', 'recover', 'simulate'],
+  rehearse: ['apply', 'drill', 'status', 'verify'],
+  remove: ['apply', 'maintenance', 'monitoring', 'recover'],
+  replace: ['apply', 'maintenance', 'recover'],
+  rescue: ['cloud', 'verify'],
+  restart: ['apply'],
+  restore: ['backup'],
+  rotate: ['apply'],
+  status: ['maintenance', 'monitoring'],
 };
 
 /** Rooms that may touch files, processes and sockets, and the ambient clock, timers and environment. */
@@ -91,4 +109,11 @@ export function forbidden(from, to) {
   if (target.level < source.level) return undefined;
   const relation = target.level === source.level ? 'is on the same level' : 'is above it';
   return `${from} must not import ${to}, which ${relation}: imports look down`;
+}
+
+/** The same for two paths below src/ that may lie in different operations. */
+export function forbiddenOperation(fromPath, toPath) {
+  const [from, to] = [fromPath, toPath].map((path) => /^operations\/([^/]+)\//.exec(path)?.[1]);
+  if (from === undefined || to === undefined || from === to || BUILDS_ON[from]?.includes(to)) return undefined;
+  return `operations/${from} must not import operations/${to}: move shared code to run/, or list it in rooms.mjs`;
 }

@@ -1,7 +1,7 @@
 // People show the sections that their question is about. Out of a sound file, none of them is a critical finding.
 import { expect, it } from 'vitest';
 
-import { renderedFiles } from '../phases/rendered-files.ts';
+import { renderedFiles } from '../operations/check/rendered-files.ts';
 import { checkSpec } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';
 import { PRESETS } from '../spec/presets/all.ts';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 
 import { cloudCluster, sampleCluster } from '../../test/support/sample-cluster.ts';
 import type { Cluster } from '../model/cluster.ts';
-import { DEBIAN_VERSIONS, renderedFiles } from '../phases/rendered-files.ts';
+import { DEBIAN_VERSIONS, renderedFiles } from '../operations/check/rendered-files.ts';
 import { checkSpec } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';
 import { PRESETS } from '../spec/presets/all.ts';

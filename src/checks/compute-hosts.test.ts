@@ -4,7 +4,7 @@ import { sampleCluster } from '../../test/support/sample-cluster.ts';
 import type { HostFacts } from '../facts/host-facts.ts';
 import { hypervisor } from '../facts/hypervisor.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
-import { hostNeeds } from '../phases/host-needs.ts';
+import { hostNeeds } from '../operations/check/host-needs.ts';
 import { known } from '../resources/reading.ts';
 import type { HostCheck } from './check.ts';
 import cpuModel from './cpu-model.ts';

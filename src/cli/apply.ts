@@ -1,5 +1,5 @@
 // hastack apply: makes the hosts as the spec says. May be stopped or killed at any time and run again.
-import type { ApplyOptions } from '../phases/apply.ts';
+import type { ApplyOptions } from '../operations/apply/apply.ts';
 import { exitCodeOf } from '../model/error.ts';
 import { asTyped } from './as-typed.ts';
 import { command, toggle } from './command.ts';
@@ -64,7 +64,7 @@ async function applySpec(call: Call<ApplyFlags>, spec: string, planFile?: string
     if (call.flags.cloud) return await fillCloud(call, spec, { emit: output.emit, mayRemove });
     const prepared = await prepareRun(call, { spec, command: 'apply', emit: output.emit });
     if ('entered' in prepared) return prepared.entered;
-    const { applyFlow } = await import('../flows/apply.ts');
+    const { applyFlow } = await import('../operations/apply/flow.ts');
     const { name } = prepared.input.cluster;
     const check =
       planFile === undefined

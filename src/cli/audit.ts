@@ -183,7 +183,7 @@ async function renderedInput({ flags, world }: Call<AuditFlags>, spec: string): 
   const [{ loadSpec }, { requireCoherent }, { renderedFiles, DEBIAN_VERSIONS }] = await Promise.all([
     import('../spec/load.ts'),
     import('../spec/check.ts'),
-    import('../phases/rendered-files.ts'),
+    import('../operations/check/rendered-files.ts'),
   ]);
   const loaded = await loadSpec(spec);
   const { files, leftOut } = renderedFiles(requireCoherent(loaded));
@@ -199,7 +199,7 @@ async function renderedInput({ flags, world }: Call<AuditFlags>, spec: string): 
 async function hostsInput(call: Call<AuditFlags>, spec: string): Promise<AuditInput | { readonly status: number }> {
   const prepared = await prepareRun(call, { spec, command: 'audit', emit: () => undefined, withoutFiles: true });
   if ('entered' in prepared) return { status: prepared.entered };
-  const { auditHostsFlow } = await import('../flows/audit-hosts.ts');
+  const { auditHostsFlow } = await import('../operations/diagnose/audit-hosts.ts');
   const { tree, reached, unreachable } = await auditHostsFlow(prepared.input);
   for (const [host, { message, hint }] of unreachable)
     call.world.stderr.write(`not read: ${host}: ${message}\n  hint: ${hint}\n`);

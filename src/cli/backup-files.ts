@@ -3,7 +3,7 @@ import type { Cluster } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import { BACKUP_FILES, backupSecret } from '../model/scheduled-backups.ts';
 import type { BackupFile } from '../model/scheduled-backups.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import { readCa } from './ldap-files.ts';
 import type { World } from './world.ts';
 

@@ -1,6 +1,6 @@
 // For `check`: that nothing backs the cluster up. Without `backups` in the spec, the journals of runs tell.
 import { join } from 'node:path';
-import { backedUpSince } from '../flows/runs.ts';
+import { backedUpSince } from '../operations/runs/flow.ts';
 import type { Finding } from '../model/finding.ts';
 import type { SpecCheck } from '../spec/check.ts';
 import { BACKUPS_OFF } from '../spec/wizard/still-off.ts';

@@ -1,7 +1,7 @@
 // hastack backup: databases, keys, definitions and the operator's state, encrypted, whole or not at all.
 import { join } from 'node:path';
 import { formatDuration } from '../lib/text.ts';
-import type { BackupResult } from '../flows/backup.ts';
+import type { BackupResult } from '../operations/backup/flow.ts';
 import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
 import { eventOutput } from './event-output.ts';
@@ -68,7 +68,7 @@ async function backup(call: Call<BackupFlags>, spec: string): Promise<number> {
     const prepared = await prepareRun(call, { spec, command: 'backup', emit });
     if ('entered' in prepared) return prepared.entered;
     const { input } = prepared;
-    const { backupFlow } = await import('../flows/backup.ts');
+    const { backupFlow } = await import('../operations/backup/flow.ts');
     const result = await backupFlow(input, {
       to: flags.to ?? join(input.stateRoot, 'backups'),
       keep: flags.keep ?? KEEP,

@@ -1,7 +1,7 @@
 // hastack check: everything that can be said about a spec without touching a host; with --hosts also what the servers
 // themselves show before anything is installed on them.
 // Exit 1 when a finding is critical (with --strict: a warning).
-import type { HostReport } from '../flows/check-hosts.ts';
+import type { HostReport } from '../operations/check/flow.ts';
 import { HastackError } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
 import { courseDay } from '../spec/cloud/courses.ts';
@@ -88,7 +88,7 @@ async function withDeploymentFindings(loaded: LoadedSpec, { world, flags }: Call
     const skipped = { rule: 'spec.config-*', missing: 'a spec without critical findings' };
     return { ...loaded, findings, undecided: [...loaded.undecided, skipped] };
   }
-  const { overrideFindings } = await import('../phases/overrides/findings.ts');
+  const { overrideFindings } = await import('../operations/check/overrides/findings.ts');
   return { ...loaded, findings: [...findings, ...overrideFindings(cluster, loaded)] };
 }
 
@@ -103,7 +103,7 @@ async function lookAtHosts(
   const prepared = await prepareRun(call, { spec: file, command: 'check', emit: () => undefined });
   if ('entered' in prepared) return prepared;
   const [{ checkHostsFlow }, { parseSpec }] = await Promise.all([
-    import('../flows/check-hosts.ts'),
+    import('../operations/check/flow.ts'),
     import('../spec/parse.ts'),
   ]);
   const { locate } = parseSpec(text, file);

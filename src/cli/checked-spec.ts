@@ -45,8 +45,8 @@ async function sharedPorts(loaded: LoadedSpec): Promise<readonly Finding[]> {
   const { isCoherent } = await import('../spec/check.ts');
   const { cluster, positionOf } = loaded;
   if (cluster === undefined || !isCoherent(loaded)) return [];
-  const { sharedPortFindings } = await import('../phases/vip-ports.ts');
-  const { acmeVipFindings } = await import('../phases/acme-vips.ts');
+  const { sharedPortFindings } = await import('../operations/check/vip-ports.ts');
+  const { acmeVipFindings } = await import('../operations/check/acme-vips.ts');
   return [...sharedPortFindings(cluster, positionOf), ...acmeVipFindings(cluster, positionOf)];
 }
 
@@ -54,7 +54,7 @@ async function simulated(loaded: LoadedSpec): Promise<readonly Finding[]> {
   const { isCoherent } = await import('../spec/check.ts');
   const { planned, positionOf } = loaded;
   if (planned === undefined || !isCoherent(loaded)) return [];
-  const { idlePromiseFindings, pairFindings, promiseFindings } = await import('../phases/simulate.ts');
+  const { idlePromiseFindings, pairFindings, promiseFindings } = await import('../operations/simulate/simulate.ts');
   const pairs = pairFindings(planned, positionOf(['hosts']));
   if (Object.keys(planned.availability.capabilities).length === 0) return pairs;
   const promised = (capability: string): Position => positionOf(['availability', 'capabilities', capability]);

@@ -3,7 +3,7 @@
 import { plural } from '../lib/text.ts';
 import { removalText } from '../model/cloud-objects.ts';
 import type { Removal } from '../model/cloud-objects.ts';
-import type { MayRemove } from '../phases/cloud-objects.ts';
+import type { MayRemove } from '../operations/cloud/cloud-objects.ts';
 import { printable } from '../render/style.ts';
 import type { Call } from './command.ts';
 import type { Question } from './confirm-plan.ts';

@@ -1,9 +1,9 @@
 // Runs the live checks of `hastack doctor SPEC`. When they cannot run, the report says why and the logs are still read.
 import type { Commands, LiveReport } from '../doctor/live/problem.ts';
-import { doctorLiveFlow } from '../flows/doctor-live.ts';
+import { doctorLiveFlow } from '../operations/diagnose/doctor-live.ts';
 import { HastackError } from '../model/error.ts';
 import type { Undecided } from '../model/finding.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import { quote } from '../remote/shell.ts';
 import type { Call } from './command.ts';
 import { withCephFiles } from './spec-files.ts';

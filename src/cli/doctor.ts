@@ -5,7 +5,7 @@ import type { AuditFinding } from '../audit/finding.ts';
 import type { DoctorReport } from '../doctor/diagnose.ts';
 import type { LiveReport } from '../doctor/live/problem.ts';
 import type { Signature } from '../doctor/signature.ts';
-import type { LogsOfHosts } from '../flows/doctor-hosts.ts';
+import type { LogsOfHosts } from '../operations/diagnose/doctor-hosts.ts';
 import { HastackError } from '../model/error.ts';
 import type { Undecided } from '../model/finding.ts';
 import type { LogFile } from '../sources/log-files.ts';
@@ -176,7 +176,7 @@ async function logsOf(call: Call<DoctorFlags>, paths: readonly string[]): Promis
 async function hostLogsOf(call: Call<DoctorFlags>, spec: string): Promise<Logs | { readonly entered: number }> {
   const prepared = await prepareRun(call, { spec, command: 'doctor', emit: () => undefined, withoutFiles: true });
   if ('entered' in prepared) return prepared;
-  const { doctorHostsFlow } = await import('../flows/doctor-hosts.ts');
+  const { doctorHostsFlow } = await import('../operations/diagnose/doctor-hosts.ts');
   const { liveHealth } = await import('./doctor-live.ts');
   const { input } = prepared;
   const health = await liveHealth(call, input, spec);

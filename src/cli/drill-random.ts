@@ -58,7 +58,7 @@ export async function randomDrill(
     const prepared = await prepareRun(onTwins, { spec, command: 'drill', emit: output.emit });
     if ('entered' in prepared) return prepared.entered;
     const { input } = prepared;
-    const { randomDrillFlow } = await import('../flows/random-drill.ts');
+    const { randomDrillFlow } = await import('../operations/drill/random-drill.ts');
     const { summaryText } = await import('../drills/random/text.ts');
     const boots = hostsWithRole(input.cluster, 'compute').length > 0;
     if (!boots && flags.image !== undefined) throw usage('--image has no effect without compute hosts', 'leave it out');

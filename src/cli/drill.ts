@@ -79,7 +79,7 @@ async function drill(call: Call<DrillFlags>, ...words: readonly string[]): Promi
       emit: flags.json ? () => undefined : output.emit,
     });
     if ('entered' in prepared) return prepared.entered;
-    const { drillFlow } = await import('../flows/drill.ts');
+    const { drillFlow } = await import('../operations/drill/flow.ts');
     const lab = flags.lab ?? false;
     const { cluster } = prepared.input;
     const drills = names.length > 0 ? chosen : chosen.filter((each) => isUsualFor(each, cluster));

@@ -39,7 +39,7 @@ async function exportFiles({ flags, world }: Call<ExportFlags>, spec: string): P
   const [{ loadSpec }, { requireCluster }, { monitoringFiles }] = await Promise.all([
     import('../spec/load.ts'),
     import('../spec/check.ts'),
-    import('../phases/monitoring-files.ts'),
+    import('../operations/monitoring/monitoring-files.ts'),
   ]);
   const files = monitoringFiles(requireCluster(await loadSpec(spec)));
   if (flags.json) {

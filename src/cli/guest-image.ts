@@ -1,7 +1,7 @@
 // What instances boot that hastack makes itself: --image and --ssh-user, or a small image made on this machine.
 import { HastackError } from '../model/error.ts';
 import type { GuestImage } from '../operations/verify/bench.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 
 export interface ImageFlags {
   readonly image?: string;

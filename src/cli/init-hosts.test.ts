@@ -1,13 +1,13 @@
 // What servers have said reaches the spec. How they are asked is tested in facts/seen-server.test.ts.
 import { expect, it, vi } from 'vitest';
-import type { SeenServersInput } from '../flows/seen-servers.ts';
+import type { SeenServersInput } from '../operations/init/seen-servers.ts';
 import { uplinksOf } from '../model/host-links.ts';
 import { checkSpec, requireCluster } from '../spec/check.ts';
 import type { SeenServer } from '../spec/wizard/seen-servers.ts';
 import { fakeWorld } from './fake-world.ts';
 import { runCli } from './run.ts';
 
-vi.mock('../flows/seen-servers.ts', () => ({
+vi.mock('../operations/init/seen-servers.ts', () => ({
   seenServersFlow: async ({ addresses }: SeenServersInput): Promise<readonly SeenServer[]> =>
     addresses.map((address, index) => ({
       name: `node${index}`,

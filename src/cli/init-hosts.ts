@@ -11,7 +11,7 @@ export interface LookedAt extends SeenAnswers {
 export async function lookAtHosts(world: World, text: string): Promise<LookedAt> {
   const { user, addresses } = targetsIn(text);
   const [{ seenServersFlow }, { answersOf }] = await Promise.all([
-    import('../flows/seen-servers.ts'),
+    import('../operations/init/seen-servers.ts'),
     import('../spec/wizard/seen-servers.ts'),
   ]);
   const name = `hastack-init-${Buffer.from(world.randomBytes(8)).toString('hex')}`;

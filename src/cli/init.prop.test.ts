@@ -10,7 +10,7 @@ import { fakeIdentity } from '../../test/support/fake-identity.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { Finding } from '../model/finding.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import { checkSpec, requireCluster } from '../spec/check.ts';
 import { layTwinProfile } from '../spec/twin-profile.ts';
 import { fakeWorld } from './fake-world.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import { checkSpec, requireCluster } from '../spec/check.ts';
 import { fakeWorld } from './fake-world.ts';
 import { runCli } from './run.ts';

@@ -4,7 +4,7 @@ import { X509Certificate } from 'node:crypto';
 import type { Cluster } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import type { Ldap } from '../model/ldap.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import type { World } from './world.ts';
 
 type Files = Pick<World, 'files'>;

@@ -1,5 +1,5 @@
 // Until when certificates and keys last, as `hastack status` tells it: one line, and one more for each that ends soon.
-import type { Lifetime } from '../phases/lifetimes.ts';
+import type { Lifetime } from '../run/identity/lifetimes.ts';
 
 const NAMES: Readonly<Record<Lifetime['name'], string>> = {
   certificates: 'certificates',

@@ -55,7 +55,7 @@ async function showLogs(call: Call<LogsFlags>, spec: string): Promise<number> {
     throw new HastackError({ code: 'usage', message: '--request needs central logs', hint });
   }
   const query = { ...filter, hosts: hostsOf(cluster, flags.host) };
-  const { logsFlow } = await import('../flows/logs.ts');
+  const { logsFlow } = await import('../operations/logs/flow.ts');
   const found = await logsFlow(prepared.input, query);
   world.stdout.write(flags.json ? `${JSON.stringify(found)}\n` : found.entries.map(entryText).join(''));
   if (!flags.json) world.stderr.write(notesText(found, { query, isCentral }));

@@ -1,5 +1,5 @@
 // hastack maintenance: hosts out of use one after the other, for updates, reboots, or a screwdriver.
-import type { HostPlan, HostWaits } from '../flows/maintenance.ts';
+import type { HostPlan, HostWaits } from '../operations/maintenance/flow.ts';
 import { listed, plural, table } from '../lib/text.ts';
 import { HastackError } from '../model/error.ts';
 import type { HostWork } from '../model/operator-act.ts';
@@ -65,7 +65,7 @@ async function maintain(call: Call<MaintenanceFlags>, ...words: readonly string[
   try {
     const prepared = await prepareRun(call, { spec, command: 'maintenance', emit: output.emit, withoutFiles: true });
     if ('entered' in prepared) return prepared.entered;
-    const { maintenanceFlow, waitingFlow } = await import('../flows/maintenance.ts');
+    const { maintenanceFlow, waitingFlow } = await import('../operations/maintenance/flow.ts');
     const { input } = prepared;
     if (work === undefined) {
       const waits = await waitingFlow(input);

@@ -24,7 +24,7 @@ export const openrcCommand = command<NoFlags, [string]>({
 async function printOpenrc(call: Call<NoFlags>, spec: string): Promise<number> {
   const prepared = await prepareRun(call, { spec, command: 'openrc', emit: () => undefined });
   if ('entered' in prepared) return prepared.entered;
-  const { logInFlow } = await import('../flows/log-in.ts');
+  const { logInFlow } = await import('../operations/log-in/flow.ts');
   const directory = await logInFlow(prepared.input);
   const { files, stdout } = call.world;
   const openrc = join(directory, 'openrc');

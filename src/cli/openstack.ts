@@ -46,7 +46,7 @@ async function runClient(call: Call<SpecFlag>, ...words: readonly string[]): Pro
     emit: () => undefined,
   });
   if ('entered' in prepared) return prepared.entered;
-  const { logInFlow } = await import('../flows/log-in.ts');
+  const { logInFlow } = await import('../operations/log-in/flow.ts');
   const { input } = prepared;
   const directory = resolve(await logInFlow(input));
   const clouds = `OS_CLIENT_CONFIG_FILE=${join(directory, 'clouds.yaml')}`;

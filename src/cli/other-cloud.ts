@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { HastackError, formatPosition } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
 import type { CloudLogin } from '../openstack/clouds-file.ts';
-import type { CloudAccess, CloudWork } from '../phases/cloud-objects.ts';
+import type { CloudAccess, CloudWork } from '../operations/cloud/cloud-objects.ts';
 import { courseDay } from '../spec/cloud/courses.ts';
 import type { Call } from './command.ts';
 import { stateDirectory } from './state-directory.ts';

@@ -1,5 +1,5 @@
 // hastack plan: what apply would change, per host. Reads hosts, changes nothing, takes no lock.
-import type { PlanResult } from '../flows/plan.ts';
+import type { PlanResult } from '../operations/apply/plan.ts';
 import { cloudDocument, cloudText, plannedCloud } from './planned-cloud.ts';
 import { osCloudFlag } from './other-cloud.ts';
 import type { OsCloudFlag } from './other-cloud.ts';
@@ -46,7 +46,7 @@ async function showPlan(call: Call<PlanFlags>, spec: string): Promise<number> {
   const prepared = await prepareRun(call, { spec, command: 'plan', emit: () => undefined });
   if ('entered' in prepared) return prepared.entered;
   const [{ planFlow }, { renderPlan }, { styleFor }] = await Promise.all([
-    import('../flows/plan.ts'),
+    import('../operations/apply/plan.ts'),
     import('../render/plan.ts'),
     import('../render/style.ts'),
   ]);

@@ -2,7 +2,7 @@
 import type { Emit } from '../model/event.ts';
 import { isRemoval } from '../model/cloud-objects.ts';
 import type { ObjectChange } from '../model/cloud-objects.ts';
-import type { MayRemove, PlannedCloud } from '../phases/cloud-objects.ts';
+import type { MayRemove, PlannedCloud } from '../operations/cloud/cloud-objects.ts';
 import type { Call } from './command.ts';
 import { isClusterSpec, otherCloud } from './other-cloud.ts';
 import type { OsCloudFlag } from './other-cloud.ts';
@@ -16,13 +16,13 @@ export async function plannedCloud(
   if (!(await isClusterSpec(call.world, file))) {
     const [work, { planCloud }] = await Promise.all([
       otherCloud(call, file, emit),
-      import('../phases/cloud-objects.ts'),
+      import('../operations/cloud/cloud-objects.ts'),
     ]);
     return planCloud(work);
   }
   const prepared = await prepareRun(call, { spec: file, command: 'plan', emit });
   if ('entered' in prepared) return prepared;
-  const { planCloudFlow } = await import('../flows/cloud.ts');
+  const { planCloudFlow } = await import('../operations/cloud/flow.ts');
   return planCloudFlow(prepared.input);
 }
 
@@ -36,7 +36,7 @@ export async function fillCloud(call: Call<OsCloudFlag>, file: string, { emit, m
   if (!(await isClusterSpec(call.world, file))) {
     const [work, { applyCloud }] = await Promise.all([
       otherCloud(call, file, emit),
-      import('../phases/cloud-objects.ts'),
+      import('../operations/cloud/cloud-objects.ts'),
     ]);
     const started = work.clock.monotonic();
     const changed = await applyCloud(work, mayRemove);
@@ -46,7 +46,7 @@ export async function fillCloud(call: Call<OsCloudFlag>, file: string, { emit, m
   }
   const prepared = await prepareRun(call, { spec: file, command: 'apply', emit });
   if ('entered' in prepared) return prepared.entered;
-  const { applyCloudFlow } = await import('../flows/cloud.ts');
+  const { applyCloudFlow } = await import('../operations/cloud/flow.ts');
   await applyCloudFlow(prepared.input, mayRemove);
   return 0;
 }

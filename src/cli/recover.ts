@@ -56,7 +56,7 @@ async function recover(call: Call<RecoverFlags>, spec: string): Promise<number> 
       emit: flags.json ? () => undefined : output.emit,
     });
     if ('entered' in prepared) return prepared.entered;
-    const { recoverFlow } = await import('../flows/recover.ts');
+    const { recoverFlow } = await import('../operations/recover/flow.ts');
     const report = await recoverFlow(prepared.input, {
       without: flags.without ?? [],
       dryRun: flags.dryRun ?? false,

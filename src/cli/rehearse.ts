@@ -57,7 +57,7 @@ async function rehearse(call: Call<RehearseFlags>, spec: string): Promise<number
   try {
     const [{ openTwins }, { imageContents }] = await Promise.all([import('./lab/twins.ts'), import('./lab/up.ts')]);
     const { cluster, options } = await openTwins(call, spec, 'rehearse');
-    const { rehearseFlow } = await import('../flows/rehearse.ts');
+    const { rehearseFlow } = await import('../operations/rehearse/flow.ts');
     const { signal, ...lab } = options;
     const result = await rehearseFlow({
       lab: {
@@ -104,7 +104,7 @@ async function rehearseInside(call: Call<InsideFlags>, spec: string): Promise<nu
   const { prepareRun } = await import('./run-input.ts');
   const prepared = await prepareRun(call, { spec, command: 'rehearse', emit: output.emit });
   if ('entered' in prepared) return prepared.entered;
-  const { rehearseInsideFlow } = await import('../flows/rehearse-inside.ts');
+  const { rehearseInsideFlow } = await import('../operations/rehearse/rehearse-inside.ts');
   const { rehearsedDrills, TWIN_TOLERANCE, chosenDrills } = await import('./drill-options.ts');
   try {
     await rehearseInsideFlow(prepared.input, {

@@ -2,7 +2,7 @@
 // cluster does not have.
 import { join } from 'node:path';
 import { HastackError } from '../model/error.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import type { Call } from './command.ts';
 
 export async function requireState({ world }: Pick<Call<object>, 'world'>, { stateRoot }: RunInput): Promise<void> {

@@ -1,5 +1,5 @@
 // hastack restart: a rolling restart of one service.
-import type { Turn } from '../flows/restart.ts';
+import type { Turn } from '../operations/restart/flow.ts';
 import { HastackError } from '../model/error.ts';
 import { askingOutput } from './asking-output.ts';
 import { command } from './command.ts';
@@ -38,7 +38,7 @@ async function restart(call: Call<object>, ...words: readonly [string, string]):
   try {
     const prepared = await prepareRun(call, { spec, command: 'restart', emit: output.emit });
     if ('entered' in prepared) return prepared.entered;
-    const { restartFlow } = await import('../flows/restart.ts');
+    const { restartFlow } = await import('../operations/restart/flow.ts');
     await restartFlow(prepared.input, { service, confirm: confirmRestart(call, output.question) });
     return 0;
   } finally {

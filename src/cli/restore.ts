@@ -1,8 +1,8 @@
 // hastack restore: a backup back onto the cluster. Says what it destroys, and asks.
 import { formatDuration } from '../lib/text.ts';
 import { HastackError } from '../model/error.ts';
-import type { RestorePlan } from '../flows/restore.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RestorePlan } from '../operations/restore/flow.ts';
+import type { RunInput } from '../run/run.ts';
 import { asTyped } from './as-typed.ts';
 import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
@@ -72,7 +72,7 @@ async function restore(call: Call<RestoreFlags>, spec: string): Promise<number> 
     if ('entered' in prepared) return prepared.entered;
     const { input } = prepared;
     const identity = await identityText(call, input.stateRoot);
-    const { restoreFlow, restoreStateFlow } = await import('../flows/restore.ts');
+    const { restoreFlow, restoreStateFlow } = await import('../operations/restore/flow.ts');
     if (stateOnly) {
       const files = await restoreStateFlow(input, { from, identity });
       world.stdout.write(flags.json ? `${JSON.stringify({ files })}\n` : files.map((path) => `${path}\n`).join(''));

@@ -1,7 +1,7 @@
 // hastack rotate: new certificates, keys and a new password of the administrator, while everything runs.
 import { listed } from '../lib/text.ts';
 import { HastackError, exitCodeOf } from '../model/error.ts';
-import type { Renewals } from '../phases/identity.ts';
+import type { Renewals } from '../run/identity/identity.ts';
 import { askPassword } from './ask-password.ts';
 import { askingOutput } from './asking-output.ts';
 import { command, toggle } from './command.ts';
@@ -48,7 +48,7 @@ async function rotate(call: Call<RotateFlags>, spec: string): Promise<number> {
   try {
     const prepared = await prepareRun(call, { spec, command: 'rotate', emit: output.emit });
     if ('entered' in prepared) return prepared.entered;
-    const { rotateFlow } = await import('../flows/rotate.ts');
+    const { rotateFlow } = await import('../operations/rotate/flow.ts');
     const renew = wanted(call.flags);
     const { error } = await rotateFlow(prepared.input, {
       renew,

@@ -5,7 +5,7 @@ import { formatPosition } from '../model/error.ts';
 import { objectName, ownName } from '../model/cloud-objects.ts';
 import type { Cluster } from '../model/cluster.ts';
 import type { CourseNames } from '../model/usage.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import { courseDay, hasUnreadRoster } from '../spec/cloud/courses.ts';
 import type { LoadedSpec } from '../spec/load.ts';
 import type { World } from './world.ts';

@@ -1,7 +1,7 @@
 // hastack serve: the console, a page that says whether the cloud is safe and what the next failure would cost.
 import { dirname, join } from 'node:path';
 import { HastackError } from '../model/error.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import type { AccessRole } from '../server/access.ts';
 import type { Cloud } from '../server/cloud.ts';
 import type { ConsoleOptions } from '../server/console.ts';
@@ -178,7 +178,7 @@ async function identityOf({ flags, world }: Call<ServeFlags>, input: RunInput, p
     return { names: namesOf(tls.certificate, place), tls };
   }
   if (isLoopback(place.address)) return { names: loopbackNames(place) };
-  const { consoleCertificate } = await import('../phases/console-certificate.ts');
+  const { consoleCertificate } = await import('../run/identity/console-certificate.ts');
   const tls = await consoleCertificate(input, { commonName: 'hastack console', ...namesHere(place) });
   return { names: namesOf(tls.certificate, place), tls };
 }

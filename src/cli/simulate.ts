@@ -61,7 +61,7 @@ async function runSimulate(call: Call<SimulateFlags>, spec: string): Promise<num
   const [{ loadSpec }, { requirePlanned }, { declaredInstances, simulateCluster }, { printable }] = await Promise.all([
     import('../spec/load.ts'),
     import('../spec/check.ts'),
-    import('../phases/simulate.ts'),
+    import('../operations/simulate/simulate.ts'),
     import('../render/style.ts'),
   ]);
   const loaded = await loadSpec(spec);

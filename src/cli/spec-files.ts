@@ -3,7 +3,7 @@
 import type { Cluster } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import type { SpecCheck } from '../spec/check.ts';
 import { backupFileReadings, readBackupFiles } from './backup-files.ts';
 import { LDAP_CA_KEY, LDAP_PASSWORD_KEY, readCa, readLdapPassword, withLdapFiles } from './ldap-files.ts';
@@ -78,7 +78,7 @@ async function readPublicCertificate(
   const { tls } = cluster;
   if (tls.publicCertificate === undefined || tls.publicKey === undefined) return {};
   const [{ publicCertificate }, certificateText, keyText] = await Promise.all([
-    import('../phases/public-certificate.ts'),
+    import('../run/identity/public-certificate.ts'),
     readNamed(world, tls.publicCertificate, 'tls.public.certificate'),
     readNamed(world, tls.publicKey, 'tls.public.key'),
   ]);

@@ -28,7 +28,7 @@ async function openShell(call: Call<SpecFlag>, host = '', ...words: readonly str
   const { input } = prepared;
   const [{ requireHost }, { writtenSshConfig }] = await Promise.all([
     import('./limit.ts'),
-    import('../phases/transport.ts'),
+    import('../run/transport.ts'),
   ]);
   requireHost(input.cluster, host, `you named ${host}`);
   // What is for scripts only in the configuration of apply: no terminal, no questions, no way to break off.

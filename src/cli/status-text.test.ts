@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import type { Status } from '../flows/status.ts';
+import type { Status } from '../operations/status/flow.ts';
 import { statusText } from './status-text.ts';
 
 const check = { component: 'galera', host: 'ctl1', name: 'synced', ok: true, detail: 'Synced' };

@@ -1,6 +1,6 @@
 // The status of a cluster for people: what is wrong first; what is well as one line per component.
-import type { StatusChange } from '../flows/status-changes.ts';
-import type { Status } from '../flows/status.ts';
+import type { StatusChange } from '../operations/status/status-changes.ts';
+import type { Status } from '../operations/status/flow.ts';
 import { formatDuration, listed } from '../lib/text.ts';
 import { lifetimesText } from './lifetimes-text.ts';
 import { localTime } from './local-time.ts';

@@ -1,6 +1,6 @@
 // hastack status: live health of every component, who holds the VIPs, how much redundancy is left.
-import type { Status } from '../flows/status.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { Status } from '../operations/status/flow.ts';
+import type { RunInput } from '../run/run.ts';
 import { screenOn } from '../render/screen.ts';
 import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
@@ -46,7 +46,7 @@ async function showStatus(call: Call<StatusFlags>, spec: string): Promise<number
 }
 
 async function showOnce({ world, flags }: Call<StatusFlags>, input: RunInput): Promise<number> {
-  const { watchStatus } = await import('../flows/status.ts');
+  const { watchStatus } = await import('../operations/status/flow.ts');
   const { stdout } = world;
   const screen = stdout.isTTY && !flags.json ? screenOn(stdout) : undefined;
   let status: Status | undefined;
@@ -63,8 +63,8 @@ async function showOnce({ world, flags }: Call<StatusFlags>, input: RunInput): P
 /** Until it is interrupted, or nobody reads it any more. */
 async function follow({ world, flags }: Call<StatusFlags>, input: RunInput): Promise<number> {
   const [{ watchStatus }, { statusChanges }] = await Promise.all([
-    import('../flows/status.ts'),
-    import('../flows/status-changes.ts'),
+    import('../operations/status/flow.ts'),
+    import('../operations/status/status-changes.ts'),
   ]);
   const { stdout } = world;
   const changesSince = statusChanges();

@@ -43,7 +43,7 @@ async function showUsage(call: Call<UsageFlags>, spec: string): Promise<number> 
   const prepared = await prepareRun(call, { spec, command: 'usage', emit: () => undefined, withoutFiles: true });
   if ('entered' in prepared) return prepared.entered;
   const [{ usageFlow }, { gapsText, usageCsv, usageText }] = await Promise.all([
-    import('../flows/usage.ts'),
+    import('../operations/usage/flow.ts'),
     import('../render/usage.ts'),
   ]);
   const report = await usageFlow(prepared.input, span);

@@ -49,7 +49,7 @@ async function verify(call: Call<VerifyFlags>, spec: string): Promise<number> {
     const emit = flags.json ? () => undefined : output.emit;
     const prepared = await prepareRun(call, { spec, command: 'verify', emit });
     if ('entered' in prepared) return prepared.entered;
-    const { verifyFlow } = await import('../flows/verify.ts');
+    const { verifyFlow } = await import('../operations/verify/flow.ts');
     const report = await verifyFlow(prepared.input, {
       image: flags.clean ? undefined : await imageFor(flags, prepared.input),
       clean: flags.clean ?? false,

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
 import { cloudCluster } from '../../test/support/sample-cluster.ts';
 import type { Cluster } from '../model/cluster.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import { COMPONENTS } from './registry.gen.ts';
 
 const { services, hosts, availability } = cloudCluster();

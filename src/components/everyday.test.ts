@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
 import { cloudCluster } from '../../test/support/sample-cluster.ts';
 import type { Cluster } from '../model/cluster.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import type { FileContent } from '../resources/file.ts';
 import { loginDomains } from '../spec/cloud/domains.ts';
 import { COMPONENTS } from './registry.gen.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
 import { cloudCluster, sampleCluster } from '../../test/support/sample-cluster.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import { COMPONENTS } from './registry.gen.ts';
 
 function rulesetOf(changes: Parameters<typeof cloudCluster>[0] = {}, host = 'ctl1'): string {

@@ -1,9 +1,9 @@
 // What makes a layout, reviewed as files: who balances, who holds which address, who keeps the database.
 import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import type { FileDesired } from '../resources/file.ts';
-import { renderedFiles } from '../phases/rendered-files.ts';
+import { renderedFiles } from '../operations/check/rendered-files.ts';
 import { checkSpec, requireCluster } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';
 import type { PresetName } from '../spec/presets/names.ts';

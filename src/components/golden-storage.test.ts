@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
 import { storageCluster } from '../../test/support/storage-cluster.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import type { FileDesired } from '../resources/file.ts';
 import { COMPONENTS } from './registry.gen.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
 import { withBackups } from '../../test/support/sample-backups.ts';
 import { cloudCluster, sampleCluster } from '../../test/support/sample-cluster.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import type { FileDesired } from '../resources/file.ts';
 import { COMPONENTS } from './registry.gen.ts';
 

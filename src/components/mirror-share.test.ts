@@ -1,7 +1,7 @@
 // Where a pair keeps the disks of instances and the volumes, by what its spec says.
 import { expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import type { FileDesired } from '../resources/file.ts';
 import { checkSpec } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';

@@ -1,8 +1,8 @@
 // How many members of a service answer, as `mode` of the spec says.
 import { describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
-import { predictedFailures } from '../phases/predict.ts';
-import { renderedFiles } from '../phases/rendered-files.ts';
+import { predictedFailures } from '../operations/simulate/predict.ts';
+import { renderedFiles } from '../operations/check/rendered-files.ts';
 import { checkSpec, requireCluster, requireCoherent } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';
 import { COMPONENTS } from './registry.gen.ts';

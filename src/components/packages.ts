@@ -5,7 +5,7 @@ import type { Component, HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { packages } from '../resources/packages.ts';
 
-/** What the hosts' components want; filled in by phases/desired.ts, which knows all components. */
+/** What the hosts' components want; filled in by run/desired.ts, which knows all components. */
 export interface PackageDemand {
   readonly names: readonly string[];
   readonly units: readonly string[];

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
 import { cloudCluster } from '../../test/support/sample-cluster.ts';
-import { clusterContext, contributionsOf } from '../phases/context.ts';
-import { clusterComponents, desiredState } from '../phases/desired.ts';
+import { clusterContext, contributionsOf } from '../run/context.ts';
+import { clusterComponents, desiredState } from '../run/desired.ts';
 import type { FileDesired } from '../resources/file.ts';
 import { SERVICES, SERVICE_NAMES } from '../spec/services.ts';
 import { COMPONENTS } from './registry.gen.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { COMPONENTS } from '../components/registry.gen.ts';
 import { atLeast, majority, type FailureRule, type FaultKind } from '../model/failure.ts';
 import { NO_TIME, seconds } from '../model/seconds.ts';
-import { rulesOfCluster } from '../phases/predict.ts';
+import { rulesOfCluster } from '../operations/simulate/predict.ts';
 import { checkSpec } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';
 import { outsidePrediction, predict, type PredictedFault } from './predict.ts';

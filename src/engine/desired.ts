@@ -1,5 +1,5 @@
 // What the engine is given: the desired state of the whole cluster, ordered by component and step.
-// Built by phases/desired.ts from the components; the engine knows no component.
+// Built by run/desired.ts from the components; the engine knows no component.
 import type { MemberGroup } from '../model/member-group.ts';
 import type { Resource } from '../model/resource.ts';
 import { UNIT_KIND } from '../model/unit.ts';

@@ -1,4 +1,4 @@
-// Who hears of alerts, as the spec names them. Passwords are not in it: phases/identity.ts brings them.
+// Who hears of alerts, as the spec names them. Passwords are not in it: run/identity/identity.ts brings them.
 
 export interface AlertMail {
   readonly to: readonly string[];

@@ -1,6 +1,6 @@
 // The renderings of a report: what they say, that nothing from a spec becomes markup, and that the page needs nothing.
 import { describe, expect, it } from 'vitest';
-import { simulateCluster } from '../phases/simulate.ts';
+import { simulateCluster } from '../operations/simulate/simulate.ts';
 import { checkSpec } from '../spec/check.ts';
 import { initText } from '../spec/init.ts';
 import type { PresetName } from '../spec/presets/names.ts';

@@ -2,13 +2,13 @@
 // answers nothing is told but that, and since when.
 import type { Alerts } from '../console/contract/now.ts';
 import { ALERTMANAGER_PORT, PROMETHEUS_PORT } from '../components/monitoring/prometheus.ts';
-import { askMonitor, monitorsOf } from '../phases/ask-monitoring.ts';
-import { firingAlerts } from '../phases/firing-alerts.ts';
-import type { Firing, FiringAlert } from '../phases/firing-alerts.ts';
-import { watchHosts } from '../phases/host-watch.ts';
-import type { HostView } from '../phases/host-watch.ts';
-import type { RunInput } from '../phases/run.ts';
-import { transportTo } from '../phases/transport.ts';
+import { askMonitor, monitorsOf } from '../operations/monitoring/ask-monitoring.ts';
+import { firingAlerts } from '../operations/monitoring/firing-alerts.ts';
+import type { Firing, FiringAlert } from '../operations/monitoring/firing-alerts.ts';
+import { watchHosts } from '../operations/status/host-watch.ts';
+import type { HostView } from '../operations/status/host-watch.ts';
+import type { RunInput } from '../run/run.ts';
+import { transportTo } from '../run/transport.ts';
 import { sh } from '../remote/shell.ts';
 import { publicContext } from './public-context.ts';
 

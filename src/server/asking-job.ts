@@ -1,7 +1,7 @@
 // A flow of the command line in the background that finds out what it would do, and waits with that for an answer. Its journal says
 // who asked for it in which session. Nothing is done when nobody answers.
 import type { JobProgress } from '../console/contract/job.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import { plainRenderer } from '../render/plain.ts';
 import { styleFor } from '../render/style.ts';
 import { refused } from './background.ts';

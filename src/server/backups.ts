@@ -1,8 +1,8 @@
 // Scheduled backups for the console. A restore runs on a control host, and goes on if the console is closed.
 import type { Backups } from '../console/contract/backups.ts';
-import { backupJobFlow, backupStatusFlow } from '../flows/scheduled-backups.ts';
+import { backupJobFlow, backupStatusFlow } from '../operations/scheduled-backups/flow.ts';
 import type { RestoreRequest } from '../model/scheduled-backups.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import { refused } from './background.ts';
 import { KeptAnswer } from './kept-answer.ts';
 

@@ -15,12 +15,12 @@ import { actOnInstance, listInstances, projectNames, screenOf } from '../opensta
 import type { CloudInstance } from '../openstack/instances.ts';
 import { whoIs } from '../openstack/session.ts';
 import type { Session } from '../openstack/session.ts';
-import { cloudAccessOf } from '../phases/cloud-objects.ts';
-import type { CloudAccess } from '../phases/cloud-objects.ts';
-import { identityWish, keptIdentity, NO_RENEWAL } from '../phases/identity.ts';
-import { KeptSession } from '../phases/kept-session.ts';
-import { observe } from '../phases/observation.ts';
-import type { RunInput } from '../phases/run.ts';
+import { cloudAccessOf } from '../operations/cloud/cloud-objects.ts';
+import type { CloudAccess } from '../operations/cloud/cloud-objects.ts';
+import { identityWish, keptIdentity, NO_RENEWAL } from '../run/identity/identity.ts';
+import { KeptSession } from '../operations/cloud/kept-session.ts';
+import { observe } from '../run/observation.ts';
+import type { RunInput } from '../run/run.ts';
 import type { Password, PasswordTrouble, Visitor } from './access.ts';
 import { KeptAnswer } from './kept-answer.ts';
 

@@ -2,8 +2,8 @@
 import { CONSOLE } from '../console/style/console.ts';
 import { PAGE_STYLE } from '../lib/page-style.ts';
 import { HastackError } from '../model/error.ts';
-import { simulateCluster } from '../phases/simulate.ts';
-import type { RunInput } from '../phases/run.ts';
+import { simulateCluster } from '../operations/simulate/simulate.ts';
+import type { RunInput } from '../run/run.ts';
 import { MAP_STYLE, simulationMap } from '../render/simulation-map.ts';
 import { openWatchLog } from '../store/watch-log.ts';
 import { Access } from './access.ts';

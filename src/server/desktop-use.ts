@@ -3,9 +3,9 @@
 import { DESKTOP_QUERIES } from '../components/monitoring/desktop-queries.ts';
 import type { DesktopUse } from '../console/contract/desktops.ts';
 import { DESKTOPS } from '../model/desktop-edge.ts';
-import { askPrometheus } from '../phases/host-history.ts';
-import type { RunInput } from '../phases/run.ts';
-import { transportTo } from '../phases/transport.ts';
+import { askPrometheus } from '../operations/monitoring/host-history.ts';
+import type { RunInput } from '../run/run.ts';
+import { transportTo } from '../run/transport.ts';
 import { sh } from '../remote/shell.ts';
 import { publicContext } from './public-context.ts';
 

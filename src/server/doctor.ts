@@ -1,9 +1,9 @@
 // `hastack doctor` from the console: reads the logs of all hosts when it is asked to, and keeps what it found for the timeline.
 import type { DoctorSaid, Happening } from '../console/contract/happened.ts';
 import type { DoctorFinding, DoctorReport } from '../doctor/diagnose.ts';
-import { doctorHostsFlow } from '../flows/doctor-hosts.ts';
-import type { LogsOfHosts } from '../flows/doctor-hosts.ts';
-import type { RunInput } from '../phases/run.ts';
+import { doctorHostsFlow } from '../operations/diagnose/doctor-hosts.ts';
+import type { LogsOfHosts } from '../operations/diagnose/doctor-hosts.ts';
+import type { RunInput } from '../run/run.ts';
 import type { LogFile } from '../sources/log-files.ts';
 
 const HOURS = 24;

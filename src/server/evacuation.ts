@@ -5,7 +5,7 @@ import { NAMED_INSTANCES } from '../console/contract/evacuation.ts';
 import type { Evacuation, OutcomeGroup } from '../console/contract/evacuation.ts';
 import { isWhole } from '../console/contract/now.ts';
 import type { Now } from '../console/contract/now.ts';
-import type { Status } from '../flows/status.ts';
+import type { Status } from '../operations/status/flow.ts';
 import { grouped } from '../lib/grouped.ts';
 import { hostsWithRole } from '../model/cluster.ts';
 import type { Cluster, Host } from '../model/cluster.ts';

@@ -1,8 +1,8 @@
 // One timeline of what the console saw and of what was done to the cluster. Pure.
 import { COMPONENTS } from '../components/registry.gen.ts';
 import type { Happened, Happening } from '../console/contract/happened.ts';
-import { incidentsOf } from '../flows/incidents.ts';
-import type { Incident, WatchedChange } from '../flows/incidents.ts';
+import { incidentsOf } from '../operations/status/incidents.ts';
+import type { Incident, WatchedChange } from '../operations/status/incidents.ts';
 import type { Capability } from '../model/capability.ts';
 import type { OperatorAct } from '../model/operator-act.ts';
 import type { Doctor } from './doctor.ts';

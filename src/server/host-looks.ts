@@ -1,8 +1,8 @@
 // Asks hosts the same again and again, over connections of its own, and only while somebody looks at the answers.
-import { isBeingAsked, watchHosts } from '../phases/host-watch.ts';
-import type { HostView, HostWatch, HostWatchOptions } from '../phases/host-watch.ts';
-import type { RunInput } from '../phases/run.ts';
-import { transportTo } from '../phases/transport.ts';
+import { isBeingAsked, watchHosts } from '../operations/status/host-watch.ts';
+import type { HostView, HostWatch, HostWatchOptions } from '../operations/status/host-watch.ts';
+import type { RunInput } from '../run/run.ts';
+import { transportTo } from '../run/transport.ts';
 
 /** Who asks first waits so long at most: some hosts have answered by then. */
 const FIRST_MS = 1000;

@@ -2,7 +2,7 @@
 import type { HostUse } from '../console/contract/hosts.ts';
 import { MARK_DIRECTORY, markName } from '../engine/marks.ts';
 import type { Script } from '../model/resource.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import { sh } from '../remote/shell.ts';
 import { HostLooks } from './host-looks.ts';
 

@@ -3,11 +3,11 @@
 import type { HostLook, HostPast, Hosts } from '../console/contract/hosts.ts';
 import type { BmcFact } from '../checks/check.ts';
 import { OUT_OF_USE } from '../operations/maintenance/moves.ts';
-import { bmcFacts } from '../phases/bmc-facts.ts';
-import { hostHistory } from '../phases/host-history.ts';
-import type { HostHistory } from '../phases/host-history.ts';
-import type { RunInput } from '../phases/run.ts';
-import { transportTo } from '../phases/transport.ts';
+import { bmcFacts } from '../run/bmc/bmc-facts.ts';
+import { hostHistory } from '../operations/monitoring/host-history.ts';
+import type { HostHistory } from '../operations/monitoring/host-history.ts';
+import type { RunInput } from '../run/run.ts';
+import { transportTo } from '../run/transport.ts';
 import { stateLayout } from '../store/state-directory.ts';
 import type { Cloud, Machines } from './cloud.ts';
 import type { Drains } from './drain.ts';

@@ -2,14 +2,14 @@
 // look itself it says so and since when: what is known from before is never shown as new.
 import { Now } from '../console/contract/now.ts';
 import type { Alert, Effect } from '../console/contract/now.ts';
-import { watchStatus } from '../flows/status.ts';
-import { statusChanges } from '../flows/status-changes.ts';
-import type { AlertChange } from '../flows/incidents.ts';
-import type { StatusChange } from '../flows/status-changes.ts';
-import type { Status } from '../flows/status.ts';
+import { watchStatus } from '../operations/status/flow.ts';
+import { statusChanges } from '../operations/status/status-changes.ts';
+import type { AlertChange } from '../operations/status/incidents.ts';
+import type { StatusChange } from '../operations/status/status-changes.ts';
+import type { Status } from '../operations/status/flow.ts';
 import type { Capability } from '../model/capability.ts';
 import { HastackError } from '../model/error.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import type { WatchLog } from '../store/watch-log.ts';
 import { watchAlerts } from './alerts.ts';
 import type { ClusterState } from './evacuation.ts';

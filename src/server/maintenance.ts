@@ -1,12 +1,12 @@
 // `hastack maintenance` from the console: the same flow, in the background, one at a time. Its journal says who began it in
 // which session; when the console is ended meanwhile, it stops as after Ctrl-C, and the same order goes on.
 import type { MaintenancePlan, MaintenanceTask, Waiting } from '../console/contract/maintenance.ts';
-import { maintenanceFlow, planMaintenance, waitingFlow } from '../flows/maintenance.ts';
-import { requireHost } from '../flows/recover.ts';
+import { maintenanceFlow, planMaintenance, waitingFlow } from '../operations/maintenance/flow.ts';
+import { requireHost } from '../operations/recover/flow.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { HostWork } from '../model/operator-act.ts';
 import type { CloudDesk } from '../operations/maintenance/moves.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import { refused } from './background.ts';
 import type { Background } from './background.ts';
 import type { Cloud } from './cloud.ts';

@@ -3,11 +3,11 @@
 import { COMPONENTS } from '../components/registry.gen.ts';
 import { isWhole } from '../console/contract/now.ts';
 import type { Effect, HostNow, Now, Verdict } from '../console/contract/now.ts';
-import type { Status } from '../flows/status.ts';
+import type { Status } from '../operations/status/flow.ts';
 import type { Capability } from '../model/capability.ts';
 import type { Cluster, Host } from '../model/cluster.ts';
 import type { CapabilityEffects } from '../model/simulation.ts';
-import { predictedFailures, processesOf } from '../phases/predict.ts';
+import { predictedFailures, processesOf } from '../operations/simulate/predict.ts';
 import { whatIf } from '../simulate/what-if.ts';
 import type { WhatIf } from '../simulate/what-if.ts';
 

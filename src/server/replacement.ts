@@ -1,11 +1,11 @@
 // `hastack host replace` from the console: the same flow, after somebody has seen what it would do.
 import { COMPONENTS } from '../components/registry.gen.ts';
 import type { Replacement } from '../console/contract/replacement.ts';
-import { replaceHostFlow } from '../flows/replace-host.ts';
-import { requireHost } from '../flows/recover.ts';
+import { replaceHostFlow } from '../operations/replace/flow.ts';
+import { requireHost } from '../operations/recover/flow.ts';
 import type { HastackError } from '../model/error.ts';
 import type { Replacement as Wanted } from '../operations/replace/replace.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 import { AskingJob } from './asking-job.ts';
 import { refused } from './background.ts';
 import type { Background } from './background.ts';

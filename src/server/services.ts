@@ -4,9 +4,9 @@ import { ASK_CLUSTER, parseClusterState, whoKnows } from '../components/pacemake
 import type { ClusterState } from '../components/pacemaker/cluster-state.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
 import type { Ceph, Pacemaker, Services, Unknown } from '../console/contract/services.ts';
-import { deployedComponents } from '../phases/context.ts';
-import { isBeingAsked } from '../phases/host-watch.ts';
-import type { RunInput } from '../phases/run.ts';
+import { deployedComponents } from '../run/context.ts';
+import { isBeingAsked } from '../operations/status/host-watch.ts';
+import type { RunInput } from '../run/run.ts';
 import type { Session } from '../remote/transport.ts';
 import { HostLooks } from './host-looks.ts';
 import { backendsOf, parseDf, parseStat, resourcesOf } from './service-answers.ts';

@@ -1,10 +1,10 @@
 // The usage of the last days, for the console's chart. Changes nothing.
 import { USAGE_DAYS } from '../console/contract/usage.ts';
 import type { Usage } from '../console/contract/usage.ts';
-import { usageFlow } from '../flows/usage.ts';
+import { usageFlow } from '../operations/usage/flow.ts';
 import { isMetered } from '../model/telemetry.ts';
 import type { UsageReport } from '../model/usage.ts';
-import type { RunInput } from '../phases/run.ts';
+import type { RunInput } from '../run/run.ts';
 
 const DAY = 86_400;
 const LARGEST = 5;

@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import type { Status } from '../../src/flows/status.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
 import { consoleRun } from '../../src/lab/console.ts';
 import type { FindingReport } from '../../src/model/finding.ts';
 import { MINUTES, pings, say, until } from './support/lab-tools.ts';

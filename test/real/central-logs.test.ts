@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { parseDocument } from 'yaml';
 import type { DoctorReport } from '../../src/doctor/diagnose.ts';
-import type { Status } from '../../src/flows/status.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
 import { COPIES_DIRECTORY } from '../../src/model/central-logs.ts';
 import type { FoundLogs } from '../../src/model/central-logs.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';

@@ -4,7 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { linkUses } from '../../src/components/pacemaker/corosync.ts';
-import type { Status } from '../../src/flows/status.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
 import { hostsWithRole } from '../../src/model/cluster.ts';
 import { remoteHosts } from '../../src/model/remote-hosts.ts';
 import { checkSpec, requireCluster } from '../../src/spec/check.ts';

@@ -4,7 +4,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { WATCH_UNIT } from '../../src/components/pacemaker/watchdog.ts';
-import type { Status } from '../../src/flows/status.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
 import type { DrillReport } from '../../src/model/drill.ts';
 import { sh } from '../../src/remote/shell.ts';
 import { MINUTES, say } from './support/lab-tools.ts';

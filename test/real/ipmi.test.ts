@@ -9,7 +9,7 @@ import { bmcActions } from '../../src/drills/faults/bmc-actions.ts';
 import { powerOff } from '../../src/drills/faults/power-off.ts';
 import { systemClock } from '../../src/lib/system-clock.ts';
 import type { Board } from '../../src/net/board.ts';
-import { boardClient } from '../../src/phases/bmc-clients.ts';
+import { boardClient } from '../../src/run/bmc/bmc-clients.ts';
 import { sampleCluster } from '../support/sample-cluster.ts';
 import { ipmiBoardOnLoopback } from './support/ipmi-board.ts';
 import type { IpmiBoardOnLoopback } from './support/ipmi-board.ts';

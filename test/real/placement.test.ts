@@ -3,7 +3,7 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { Status } from '../../src/flows/status.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import type { DrillReport } from '../../src/model/drill.ts';
 import type { Plan } from '../../src/model/resource.ts';

@@ -8,7 +8,7 @@ import { DATABASE_UNIT } from '../../src/drills/random/layout.ts';
 import { scheduleRound } from '../../src/drills/random/schedule.ts';
 import { faultText } from '../../src/drills/random/text.ts';
 import { specLayout } from '../../src/drills/testing/random-layout.ts';
-import type { Status } from '../../src/flows/status.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
 import type { LabStatus } from '../../src/lab/status.ts';
 import type { RandomDrillReport } from '../../src/model/random-drill.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';

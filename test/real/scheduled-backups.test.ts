@@ -7,7 +7,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { CONFIG, NAME, PROGRAMS } from '../../src/components/backups/layout.ts';
-import type { Status } from '../../src/flows/status.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import type { ListedBackup } from '../../src/model/scheduled-backups.ts';
 import {

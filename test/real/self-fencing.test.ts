@@ -3,7 +3,7 @@
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/self-fencing.test.ts -t 'cut off'
 import { rm } from 'node:fs/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { Status } from '../../src/flows/status.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
 import { consoleRun } from '../../src/lab/console.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import { cut, healFaults } from '../../src/lab/faults.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { simulateCluster } from '../../src/phases/simulate.ts';
+import { simulateCluster } from '../../src/operations/simulate/simulate.ts';
 import { simulationHtml } from '../../src/render/simulation-html.ts';
 import { checkSpec } from '../../src/spec/check.ts';
 import { DESKTOP, PHONE, hasChromium, openTab, screenshot } from '../support/chromium.ts';

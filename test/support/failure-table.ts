@@ -9,7 +9,7 @@ import { explained, sumOf } from '../../src/simulate/explain.ts';
 import { checkSpec } from '../../src/spec/check.ts';
 import { initText } from '../../src/spec/init.ts';
 import type { PresetName } from '../../src/spec/presets/names.ts';
-import { predictedFailures } from '../../src/phases/predict.ts';
+import { predictedFailures } from '../../src/operations/simulate/predict.ts';
 
 export type Change = readonly [string, string];
 export const COMPUTES: Change = [

@@ -2,8 +2,8 @@
 import type { Cluster } from '../../src/model/cluster.ts';
 import { COMPONENTS } from '../../src/components/registry.gen.ts';
 import type { ClusterContext } from '../../src/model/component.ts';
-import { clusterContext } from '../../src/phases/context.ts';
-import { clusterComponents } from '../../src/phases/desired.ts';
+import { clusterContext } from '../../src/run/context.ts';
+import { clusterComponents } from '../../src/run/desired.ts';
 import { fakeIdentity } from './fake-identity.ts';
 import { withAcme } from './sample-acme.ts';
 import { withBackups } from './sample-backups.ts';

@@ -11,7 +11,7 @@ import { openLab } from '../../src/lab/context.ts';
 import { goldenImage } from '../../src/lab/golden.ts';
 import { systemClock } from '../../src/lib/system-clock.ts';
 import { systemRandom } from '../../src/lib/system-random.ts';
-import { allPackages, clusterComponents } from '../../src/phases/desired.ts';
+import { allPackages, clusterComponents } from '../../src/run/desired.ts';
 import { requireCluster } from '../../src/spec/check.ts';
 import { loadSpec } from '../../src/spec/load.ts';
 import { runShell } from './run-shell.ts';

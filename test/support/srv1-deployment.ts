@@ -1,8 +1,8 @@
 // What apply would deploy for a spec, with the files of its host srv1.
 import { COMPONENTS } from '../../src/components/registry.gen.ts';
 import type { Cluster } from '../../src/model/cluster.ts';
-import { clusterContext } from '../../src/phases/context.ts';
-import { clusterComponents, desiredState } from '../../src/phases/desired.ts';
+import { clusterContext } from '../../src/run/context.ts';
+import { clusterComponents, desiredState } from '../../src/run/desired.ts';
 import type { FileDesired } from '../../src/resources/file.ts';
 import type { PacemakerDesired } from '../../src/resources/pacemaker.ts';
 import { checkSpec, requireCluster } from '../../src/spec/check.ts';

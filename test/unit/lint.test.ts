@@ -21,7 +21,7 @@ const lines = (count: number, line: string) => `${Array.from({ length: count }, 
 
 const PLANTED: readonly Planted[] = [
   planted('house(rooms)', 'engine/up.ts', {
-    bad: "import { x } from '../flows/apply.ts';\nexport const y = x;",
+    bad: "import { x } from '../run/thing.ts';\nexport const y = x;",
     good: "import { x } from '../model/thing.ts';\nexport const y = x;",
   }),
   planted('house(rooms)', 'spec/sideways.ts', {
@@ -40,6 +40,14 @@ const PLANTED: readonly Planted[] = [
     bad: "import { x } from '../../scripts/thing.ts';\nexport const y = x;",
     good: "import { x } from '../model/thing.ts';\nexport const y = x;",
   }),
+  planted('house(rooms)', 'run/upwards.ts', {
+    bad: "import { x } from '../operations/apply/flow.ts';\nexport const y = x;",
+    good: "import { x } from '../components/thing.ts';\nexport const y = x;",
+  }),
+  planted('house(rooms)', 'operations/status/sideways.ts', {
+    bad: "import { x } from '../apply/flow.ts';\nexport const y = x;",
+    good: "import { x } from '../../run/thing.ts';\nexport const y = x;",
+  }),
   planted('house(rooms)', 'newroom/thing.ts', {
     bad: "import { x } from '../model/thing.ts';\nexport const y = x;",
     good: 'export const y = 1;',
@@ -48,7 +56,7 @@ const PLANTED: readonly Planted[] = [
     bad: "import { readFileSync } from 'node:fs';\nexport const y = readFileSync;",
     good: "import { join } from 'node:path';\nexport const y = join;",
   }),
-  planted('house(io)', 'flows/spawns.ts', {
+  planted('house(io)', 'operations/spawns.ts', {
     bad: "import { spawn } from 'node:child_process';\nexport const y = spawn;",
     good: "import { createHash } from 'node:crypto';\nexport const y = createHash;",
   }),
@@ -68,7 +76,7 @@ const PLANTED: readonly Planted[] = [
     bad: 'export const y = (f: () => void): unknown => setTimeout(f, 5);',
     good: 'export const y = (f: () => void): void => f();',
   }),
-  planted('house(ambient)', 'phases/environment.ts', {
+  planted('house(ambient)', 'run/environment.ts', {
     bad: "export const y = process.env['HOME'];",
     good: "export const y = (env: { HOME?: string }): unknown => env['HOME'];",
   }),
@@ -80,7 +88,7 @@ const PLANTED: readonly Planted[] = [
     bad: 'export const y = (id: string): string => `/routers/${id}/remove_router_interface`;',
     good: 'export const y = (id: string): string => `/routers/${id}/add_router_interface`;',
   }),
-  planted('house(deletes)', 'flows/forces.ts', {
+  planted('house(deletes)', 'operations/forces.ts', {
     bad: 'export const y = { forceDelete: null };',
     good: 'export const y = { confirmResize: null };',
   }),
@@ -109,7 +117,7 @@ const PLANTED: readonly Planted[] = [
     good: 'export const y = 1;',
   }),
   planted('unicorn(filename-case)', 'model/camelCase.ts', { bad: 'export const y = 1;', good: '' }),
-  planted('eslint(no-console)', 'flows/prints.ts', {
+  planted('eslint(no-console)', 'operations/prints.ts', {
     bad: "export const f = (): void => console.log('x');",
     good: 'export const f = (print: (text: string) => void): void => print("x");',
   }),
@@ -181,10 +189,10 @@ async function lintTree(which: 'bad' | 'good'): Promise<Report> {
     await mkdir(dirname(join(root, 'src', file)), { recursive: true });
     await writeFile(join(root, 'src', file), text);
   };
-  for (const room of ['model', 'spec', 'remote', 'engine', 'components', 'operations', 'flows']) {
+  for (const room of ['model', 'spec', 'remote', 'engine', 'components', 'operations', 'run']) {
     await write(`${room}/thing.ts`, 'export const x = 1;\nexport type X = number;\n');
   }
-  await write('flows/apply.ts', 'export const x = 1;\n');
+  await write('operations/apply/flow.ts', 'export const x = 1;\n');
   await write('model/cycle-other.ts', "import { own } from './cycle.ts';\nexport const x = own;\n");
   for (const each of PLANTED) if (each[which] !== '') await write(each.file, `${each[which]}\n`);
   return lint(root);

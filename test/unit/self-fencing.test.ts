@@ -7,7 +7,7 @@ import { overviewOf, parseMember } from '../../src/components/pacemaker/overview
 import clusterSplit from '../../src/drills/catalogue/cluster-split.ts';
 import { withFencing } from '../../src/drills/faults/fenced.ts';
 import { writeXml } from '../../src/formats/xml-write.ts';
-import { ownKernelHosts } from '../../src/phases/desired.ts';
+import { ownKernelHosts } from '../../src/run/desired.ts';
 import { checkSpec } from '../../src/spec/check.ts';
 import { layTwinProfile } from '../../src/spec/twin-profile.ts';
 import { clusterOf, deployment } from '../support/srv1-deployment.ts';

@@ -5,7 +5,7 @@ import { COMPONENTS } from '../../src/components/registry.gen.ts';
 import { nfsServer } from '../../src/lab/nfs-server.ts';
 import { vantageAddress } from '../../src/lab/topology.ts';
 import { volumeGroupFiles } from '../../src/lab/volume-group.ts';
-import { clusterComponents, ownKernelHosts } from '../../src/phases/desired.ts';
+import { clusterComponents, ownKernelHosts } from '../../src/run/desired.ts';
 import { checkSpec, requireCluster } from '../../src/spec/check.ts';
 import { layTwinProfile } from '../../src/spec/twin-profile.ts';
 

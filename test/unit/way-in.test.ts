@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { applyFlow } from '../../src/flows/apply.ts';
+import { applyFlow } from '../../src/operations/apply/flow.ts';
 import { fakeClock } from '../../src/lib/fake-clock.ts';
 import { systemRandom } from '../../src/lib/system-random.ts';
 import { FakeTransport } from '../../src/remote/fake.ts';

@@ -1,6 +1,6 @@
 // hastack backups run, hastack backups prove, and what all commands of the group share.
-import type * as flows from '../../flows/scheduled-backups.ts';
-import type { RunInput } from '../../phases/run.ts';
+import type * as flows from '../../operations/scheduled-backups/flow.ts';
+import type { RunInput } from '../../run/run.ts';
 import type * as texts from '../../render/backups.ts';
 import { command } from '../command.ts';
 import type { Call, NoFlags } from '../command.ts';
@@ -56,7 +56,7 @@ export async function withBackups(
   const prepared = await prepareRun(call, { spec, command: 'backups', emit: () => undefined, withoutFiles: true });
   if ('entered' in prepared) return prepared.entered;
   const modules = {
-    ...(await import('../../flows/scheduled-backups.ts')),
+    ...(await import('../../operations/scheduled-backups/flow.ts')),
     ...(await import('../../render/backups.ts')),
   };
   const { ok, json, text } = await act(prepared.input, modules);

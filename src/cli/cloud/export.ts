@@ -36,8 +36,8 @@ async function exportCloud(call: Call<ExportFlags>, spec: string): Promise<numbe
   const { flags, world } = call;
   const { output, osCloud } = flags;
   const [{ exportFlow }, { foundInCloud }, { writeCloud }] = await Promise.all([
-    import('../../flows/cloud.ts'),
-    import('../../phases/cloud-objects.ts'),
+    import('../../operations/cloud/flow.ts'),
+    import('../../operations/cloud/cloud-objects.ts'),
     import('../../spec/cloud/write.ts'),
   ]);
   let name: string;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { runShell } from '../../../test/support/run-shell.ts';
 import { sampleCluster } from '../../../test/support/sample-cluster.ts';
-import { authorizeFlow } from '../../flows/authorize.ts';
+import { authorizeFlow } from '../../operations/authorize/flow.ts';
 import { HastackError } from '../../model/error.ts';
 import { authorizeCommand } from '../../remote/authorize.ts';
 import type { Session, Transport } from '../../remote/transport.ts';

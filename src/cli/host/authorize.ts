@@ -58,7 +58,7 @@ async function authorize(call: Call<Flags>, spec: string): Promise<number> {
   if (!world.interactive) {
     throw new HastackError({ code: 'usage', message: 'passwords need a terminal', hint: 'run this command in one' });
   }
-  const { authorizeFlow } = await import('../../flows/authorize.ts');
+  const { authorizeFlow } = await import('../../operations/authorize/flow.ts');
   const attach = async (host: string, argv: readonly string[]): Promise<number> => {
     world.stderr.write(`${host}:\n`);
     return world.attach(argv);

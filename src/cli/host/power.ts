@@ -40,8 +40,8 @@ async function switchHost(
   const prepared = await prepareRun(call, { spec, command: 'host power', emit: () => undefined, withoutFiles: true });
   if ('entered' in prepared) return prepared.entered;
   const [{ powerHostFlow }, { requireHost }] = await Promise.all([
-    import('../../flows/power-host.ts'),
-    import('../../flows/recover.ts'),
+    import('../../operations/power/flow.ts'),
+    import('../../operations/recover/flow.ts'),
   ]);
   // A misspelt name is said before anybody agrees to a power cut.
   requireHost(prepared.input, host, `host power ${action} ${host}`);

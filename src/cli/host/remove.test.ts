@@ -1,6 +1,6 @@
 // What `host remove` shows and asks, and what it refuses before it contacts a host.
 import { describe, expect, it } from 'vitest';
-import type { HostRemoval } from '../../flows/remove-host.ts';
+import type { HostRemoval } from '../../operations/remove/flow.ts';
 import { fakeWorld } from '../fake-world.ts';
 import { runCli } from '../run.ts';
 import { confirmHostRemoval } from './remove.ts';

@@ -1,9 +1,9 @@
 // hastack host remove: drains a host and takes it out of the cluster.
-import type { HostRemoval, RemoveOptions } from '../../flows/remove-host.ts';
+import type { HostRemoval, RemoveOptions } from '../../operations/remove/flow.ts';
 import { plural } from '../../lib/text.ts';
 import { HastackError, exitCodeOf, formatPosition } from '../../model/error.ts';
 import type { Emit } from '../../model/event.ts';
-import type { RunInput } from '../../phases/run.ts';
+import type { RunInput } from '../../run/run.ts';
 import { askingOutput } from '../asking-output.ts';
 import { loadChecked } from '../checked-spec.ts';
 import { command, toggle } from '../command.ts';
@@ -44,7 +44,7 @@ async function removeHost(call: Call<RemoveFlags>, ...words: readonly [string, s
   try {
     const prepared = await prepareRun(call, { spec, command: 'host remove', emit: output.emit });
     if ('entered' in prepared) return prepared.entered;
-    const { removeHostFlow } = await import('../../flows/remove-host.ts');
+    const { removeHostFlow } = await import('../../operations/remove/flow.ts');
     const { after, places } = await smallerSpec(call, prepared.input, { host, spec });
     const confirm = confirmHostRemoval(call, output);
     const { error } = await removeHostFlow(prepared.input, { host, after, isOff: call.flags.isOff ?? false, confirm });
@@ -67,7 +67,7 @@ async function smallerSpec(
 ): Promise<Pick<RemoveOptions, 'after'> & { readonly places: readonly string[] }> {
   const [{ withoutHost }, { requireHost }] = await Promise.all([
     import('../../spec/without-host.ts'),
-    import('../../flows/recover.ts'),
+    import('../../operations/recover/flow.ts'),
   ]);
   requireHost(input, host, `host remove ${host}`);
   const { text, paths } = withoutHost(input.specText ?? '', host);

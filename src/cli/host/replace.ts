@@ -41,7 +41,7 @@ async function replaceHost(call: Call<ReplaceFlags>, ...words: readonly [string,
   try {
     const prepared = await prepareRun(call, { spec, command: 'host replace', emit: output.emit });
     if ('entered' in prepared) return prepared.entered;
-    const { replaceHostFlow } = await import('../../flows/replace-host.ts');
+    const { replaceHostFlow } = await import('../../operations/replace/flow.ts');
     const { error } = await replaceHostFlow(prepared.input, {
       host,
       confirm: confirmReplacement(call, output.question),

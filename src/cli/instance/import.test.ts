@@ -7,21 +7,21 @@ import { systemClock } from '../../lib/system-clock.ts';
 import { importCloud } from '../../operations/import/testing/cloud.ts';
 import { proxmoxVm } from '../../operations/import/testing/vms.ts';
 import type { FakeCloud } from '../../operations/testing/fake-cloud.ts';
-import { healthContext, observe } from '../../phases/observation.ts';
-import type { RunInput } from '../../phases/run.ts';
+import { healthContext, observe } from '../../run/observation.ts';
+import type { RunInput } from '../../run/run.ts';
 import { fakeWorld } from '../fake-world.ts';
 import { runCli } from '../run.ts';
 
 let cloud: FakeCloud;
 let directory = '';
-vi.mock('../../flows/cloud.ts', () => ({
+vi.mock('../../operations/cloud/flow.ts', () => ({
   deployedCloud: async (input: RunInput) => ({
     login: { url: `${cloud.url}/identity/v3`, user: 'admin', password: 'secret', project: { name: 'admin' } },
     trust: {},
     context: healthContext(await observe(input)),
   }),
 }));
-vi.mock('../../phases/conversion-space.ts', () => ({ conversionGuard: () => undefined }));
+vi.mock('../../operations/cloud/conversion-space.ts', () => ({ conversionGuard: () => undefined }));
 vi.mock('@clack/prompts', () => ({ confirm: async () => false }));
 
 beforeEach(async () => {

@@ -5,7 +5,7 @@ import type { Emit } from '../../model/event.ts';
 import { DISK_BUSES, FIRMWARES } from '../../model/source-vm.ts';
 import type { DiskBus, Firmware } from '../../model/source-vm.ts';
 import type { ImportRequest, PlannedImport } from '../../operations/import/import.ts';
-import type { RunInput } from '../../phases/run.ts';
+import type { RunInput } from '../../run/run.ts';
 import { printable } from '../../render/style.ts';
 import { command, toggle } from '../command.ts';
 import type { Call } from '../command.ts';
@@ -99,7 +99,7 @@ async function importInstance(call: Call<ImportFlags>, ...[source, spec]: readon
   const prepared = await prepareRun(call, { spec, command: 'instance import', emit, withoutFiles: true });
   if ('entered' in prepared) return prepared.entered;
   if (flags.discard !== true) return planAndImport(call, prepared.input, request);
-  const { discardImportFlow } = await import('../../flows/import-instance.ts');
+  const { discardImportFlow } = await import('../../operations/import/flow.ts');
   const name = await discardImportFlow(prepared.input, request);
   report(call, { outcome: 'discarded', name }, printable(`the unfinished import of ${name} is removed`));
   return 0;
@@ -107,7 +107,7 @@ async function importInstance(call: Call<ImportFlags>, ...[source, spec]: readon
 
 async function planAndImport(call: Call<ImportFlags>, input: RunInput, request: ImportRequest): Promise<number> {
   const { flags, world } = call;
-  const { importInstanceFlow } = await import('../../flows/import-instance.ts');
+  const { importInstanceFlow } = await import('../../operations/import/flow.ts');
   let plan: PlannedImport['plan'] | undefined;
   const { outcome, instance } = await importInstanceFlow(input, request, async (planned) => {
     ({ plan } = planned);

@@ -48,7 +48,7 @@ async function rescue(call: Call<RescueFlags>, ...[wanted, spec]: readonly [stri
       : output.emit;
     const prepared = await prepareRun(call, { spec, command: 'instance rescue', emit, withoutFiles: true });
     if ('entered' in prepared) return prepared.entered;
-    const { rescueInstanceFlow } = await import('../../flows/rescue-instance.ts');
+    const { rescueInstanceFlow } = await import('../../operations/rescue/flow.ts');
     const rescued = await rescueInstanceFlow(prepared.input, wanted, call.flags.flavor);
     output.close();
     report(call, { ...rescued, notes }, `${rescued.name} runs: ${rescued.addresses.join(', ')}`);

@@ -62,7 +62,7 @@ export async function imageContents(
   cluster: Cluster,
 ): Promise<Pick<LabUpOptions, 'packages' | 'heldUnits' | 'ownKernel'>> {
   const [{ allPackages, allUnits, clusterComponents, ownKernelHosts }, { COMPONENTS }] = await Promise.all([
-    import('../../phases/desired.ts'),
+    import('../../run/desired.ts'),
     import('../../components/registry.gen.ts'),
   ]);
   const deployed = clusterComponents(cluster, COMPONENTS);

@@ -1,6 +1,6 @@
 // hastack runs: what was done to the cluster, when, by whom, and how it ended.
 import { formatDuration, table } from '../../lib/text.ts';
-import type { RunSummary } from '../../flows/runs.ts';
+import type { RunSummary } from '../../operations/runs/flow.ts';
 import { printable } from '../../render/style.ts';
 import { command, toggle } from '../command.ts';
 import type { Call } from '../command.ts';
@@ -31,7 +31,7 @@ export const runsListCommand = command<ListFlags, [string]>({
 });
 
 async function list(call: Call<ListFlags>, spec: string): Promise<number> {
-  const { recentRuns } = await import('../../flows/runs.ts');
+  const { recentRuns } = await import('../../operations/runs/flow.ts');
   const { flags, world } = call;
   const runs = recentRuns(await runsDirectory(call, spec), flags.all ? Infinity : MOST);
   world.stdout.write(flags.json ? `${JSON.stringify({ runs })}\n` : listText(runs));

@@ -7,7 +7,7 @@ import { fakeClock } from '../../lib/fake-clock.ts';
 import { systemRandom } from '../../lib/system-random.ts';
 import { sampleCluster } from '../../../test/support/sample-cluster.ts';
 import { HastackError } from '../../model/error.ts';
-import { journalOf } from '../../phases/run-journal.ts';
+import { journalOf } from '../../run/run-journal.ts';
 import { fakeWorld } from '../fake-world.ts';
 import { runCli } from '../run.ts';
 
@@ -36,7 +36,7 @@ const change = { host: 'ctl1', component: 'galera', resource: 'file:/etc/x', act
 const changed = { event: 'change-finished', host: 'ctl1', change, ok: true };
 const end = (ok: boolean) => ({ event: 'run-finished', runId: 'x', ok, changed: 4, seconds: 12.5 });
 
-/** As phases/run.ts keeps it. */
+/** As run/run.ts keeps it. */
 function journal(typed = 'apply --limit ctl2') {
   const given = { cluster: sampleCluster(), command: 'apply', typed, stateRoot: root, random: systemRandom };
   return journalOf({ ...given, clock: fakeClock(), emit: () => undefined }, join(root, 'runs'));

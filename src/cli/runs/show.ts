@@ -1,5 +1,5 @@
 // hastack runs show: one earlier run, event by event.
-import type { StoredRun } from '../../flows/runs.ts';
+import type { StoredRun } from '../../operations/runs/flow.ts';
 import { formatDuration, plural } from '../../lib/text.ts';
 import { HastackError } from '../../model/error.ts';
 import { plainRenderer } from '../../render/plain.ts';
@@ -43,7 +43,7 @@ async function proposeRuns(this: CliContext, partial: string): Promise<readonly 
 async function show(call: Call<NoFlags>, ...words: readonly [string, string]): Promise<number> {
   const [wanted, spec] = inOrder(words);
   const [{ storedRun, recentRuns }, { listRuns }] = await Promise.all([
-    import('../../flows/runs.ts'),
+    import('../../operations/runs/flow.ts'),
     import('../../store/run-history.ts'),
   ]);
   const runs = await runsDirectory(call, spec);

@@ -1,7 +1,7 @@
 // hastack state bmc: the password of the hosts' boards, kept where drills and recovery find it.
 import { HastackError } from '../../model/error.ts';
 import type { PowerRight } from '../../net/board.ts';
-import type { BoardLogIn, UnknownBoard } from '../../flows/state-bmc.ts';
+import type { BoardLogIn, UnknownBoard } from '../../operations/state/state-bmc.ts';
 import { askPassword } from '../ask-password.ts';
 import { command } from '../command.ts';
 import type { Call, NoFlags } from '../command.ts';
@@ -33,7 +33,7 @@ async function keepPasswords(call: Call<NoFlags>, spec: string): Promise<number>
   const { flags, world } = call;
   const prepared = await prepareRun(call, { spec, command: 'state bmc', emit: () => undefined, withoutFiles: true });
   if ('entered' in prepared) return prepared.entered;
-  const { stateBmcFlow } = await import('../../flows/state-bmc.ts');
+  const { stateBmcFlow } = await import('../../operations/state/state-bmc.ts');
   const boards = await stateBmcFlow(prepared.input, {
     password: async () => boardPassword(call),
     trust: async (unknown) => askTrust(call, unknown),

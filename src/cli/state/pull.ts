@@ -48,7 +48,7 @@ async function pullState(call: Call<PullFlags>, spec: string): Promise<number> {
       hint: 'Name the age identity file of one of the recipients: --identity FILE.',
     });
   }
-  const { statePullFlow } = await import('../../flows/state-pull.ts');
+  const { statePullFlow } = await import('../../operations/state/state-pull.ts');
   const pulled = await statePullFlow(prepared.input, identity);
   const { host, time, files, unreachable } = pulled;
   const away = unreachable.length === 0 ? '' : `could not be asked: ${unreachable.join(', ')}\n`;

@@ -5,10 +5,10 @@ import { withAcme } from '../../../test/support/sample-acme.ts';
 import { sampleCluster } from '../../../test/support/sample-cluster.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import { publicRoots } from '../../net/public-roots.ts';
-import { acmeLifetimes } from '../../phases/acme-lifetime.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
-import { publicAuthorities } from '../../phases/public-trust.ts';
-import type { Run } from '../../phases/run.ts';
+import { acmeLifetimes } from '../../run/identity/acme-lifetime.ts';
+import { clusterComponents, desiredState } from '../../run/desired.ts';
+import { publicAuthorities } from '../../run/identity/public-trust.ts';
+import type { Run } from '../../run/run.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 
 const PEM = 'file:/etc/hastack/tls/haproxy-public.pem';

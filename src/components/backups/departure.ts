@@ -6,7 +6,7 @@ import { sh } from '../../remote/shell.ts';
 import { DONE, asking } from '../shared/departure.ts';
 import { NAME } from './layout.ts';
 
-/** The timer's, and those of flows/scheduled-backups.ts. */
+/** The timer's, and those of operations/scheduled-backups/flow.ts. */
 const JOBS = [NAME, ...['tick', 'run-*', 'prove-*', 'restore-*'].map((name) => `${NAME}-${name}`)];
 
 export function schedulerDeparture(_ctx: unknown, leaving: Leaving): Departure {

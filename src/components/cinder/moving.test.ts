@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import { writeXml } from '../../formats/xml-write.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
+import { clusterComponents, desiredState } from '../../run/desired.ts';
 import type { FileDesired } from '../../resources/file.ts';
 import type { PacemakerDesired } from '../../resources/pacemaker.ts';
 import { checkSpec } from '../../spec/check.ts';

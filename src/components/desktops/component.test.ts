@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import { cloudCluster } from '../../../test/support/sample-cluster.ts';
 import type { Cluster, ServiceOptions } from '../../model/cluster.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
+import { clusterComponents, desiredState } from '../../run/desired.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 
 const VIP = { name: 'desk', network: 'management', address: '10.10.1.9', dnsName: 'desk.example.org', routerId: 9 };

@@ -8,8 +8,8 @@ import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import { sampleCluster } from '../../../test/support/sample-cluster.ts';
 import { stubHost } from '../../../test/support/stub-host.ts';
 import type { StubHost } from '../../../test/support/stub-host.ts';
-import { clusterContext } from '../../phases/context.ts';
-import { clusterComponents } from '../../phases/desired.ts';
+import { clusterContext } from '../../run/context.ts';
+import { clusterComponents } from '../../run/desired.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { galeraBackup } from './backup.ts';
 

@@ -10,7 +10,7 @@ import { cutLinks } from '../../lab/fault-state.ts';
 import { topologyOf } from '../../lab/topology.ts';
 import { twinFiles } from '../../lab/twin-files.ts';
 import type { Cluster } from '../../model/cluster.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
+import { clusterComponents, desiredState } from '../../run/desired.ts';
 import { checkSpec, requireCluster } from '../../spec/check.ts';
 import { layTwinProfile } from '../../spec/twin-profile.ts';
 import { COMPONENTS } from '../registry.gen.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
+import { clusterComponents, desiredState } from '../../run/desired.ts';
 import type { FileContent, FileDesired } from '../../resources/file.ts';
 import { checkSpec } from '../../spec/check.ts';
 import { initText } from '../../spec/init.ts';

@@ -10,7 +10,7 @@ import { journalHosts } from '../../../test/support/journal-hosts.ts';
 import { cloudCluster } from '../../../test/support/sample-cluster.ts';
 import { logLimitsMiB } from '../../model/central-logs.ts';
 import type { Cluster } from '../../model/cluster.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
+import { clusterComponents, desiredState } from '../../run/desired.ts';
 import { upToDate } from '../log-upload.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import { cloudCluster } from '../../../test/support/sample-cluster.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
+import { clusterComponents, desiredState } from '../../run/desired.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { AGGREGATES_PROGRAM } from './program.ts';
 

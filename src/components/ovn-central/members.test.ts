@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { cloudCluster } from '../../../test/support/sample-cluster.ts';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
-import { clusterContext } from '../../phases/context.ts';
-import { clusterComponents } from '../../phases/desired.ts';
+import { clusterContext } from '../../run/context.ts';
+import { clusterComponents } from '../../run/desired.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { ovnCentralGroup, parseMember } from './members.ts';
 

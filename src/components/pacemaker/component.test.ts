@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import { writeXml } from '../../formats/xml-write.ts';
-import { clusterComponents, desiredState } from '../../phases/desired.ts';
+import { clusterComponents, desiredState } from '../../run/desired.ts';
 import type { UnitDesired } from '../../model/unit.ts';
 import type { FileDesired } from '../../resources/file.ts';
 import type { PacemakerDesired } from '../../resources/pacemaker.ts';

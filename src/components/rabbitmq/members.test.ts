@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import { runShell } from '../../../test/support/run-shell.ts';
 import { sampleCluster } from '../../../test/support/sample-cluster.ts';
-import { hostContext } from '../../phases/context.ts';
-import { clusterComponents } from '../../phases/desired.ts';
+import { hostContext } from '../../run/context.ts';
+import { clusterComponents } from '../../run/desired.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { healthScript, parseMember } from './members.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { COMPONENTS } from '../../components/registry.gen.ts';
 import type { Cluster } from '../../model/cluster.ts';
-import { clusterComponents } from '../../phases/desired.ts';
+import { clusterComponents } from '../../run/desired.ts';
 import { checkSpec, requireResolved } from '../../spec/check.ts';
 import { layoutOf, type Layout } from '../random/layout.ts';
 

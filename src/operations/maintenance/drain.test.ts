@@ -1,7 +1,7 @@
 // Draining a host against a Nova in memory whose migrations take time.
 import { expect, it } from 'vitest';
 import { cloudCluster } from '../../../test/support/sample-cluster.ts';
-import { planMaintenance } from '../../flows/maintenance.ts';
+import { planMaintenance } from './flow.ts';
 import { fakeClock } from '../../lib/fake-clock.ts';
 import type { ApiCall, Session } from '../../openstack/session.ts';
 import { Drains } from '../../server/drain.ts';

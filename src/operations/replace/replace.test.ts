@@ -130,7 +130,7 @@ interface Outcome {
   readonly asked: readonly Replacement[];
 }
 
-/** What flows/replace-host.ts does. */
+/** What operations/replace/flow.ts does. */
 async function replace(cluster: Cluster, options: Options = {}): Promise<Outcome> {
   const asked: Replacement[] = [];
   const error = await deploy(cluster, ['ctl3'], async (context, { planned, connections }) => {

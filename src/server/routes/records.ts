@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { Happened, RunLog } from '../../console/contract/happened.ts';
 import { Proof } from '../../console/contract/proof.ts';
-import type { WatchedChange } from '../../flows/incidents.ts';
+import type { WatchedChange } from '../../operations/status/incidents.ts';
 import { HastackError } from '../../model/error.ts';
 import { plainRenderer } from '../../render/plain.ts';
 import { styleFor } from '../../render/style.ts';

@@ -1,4 +1,4 @@
-// ACME settings that match the schema and cannot work. phases/acme-vips.ts refuses further VIPs that services use.
+// ACME settings that match the schema and cannot work. operations/check/acme-vips.ts refuses further VIPs that services use.
 import type { Acme } from '../../model/acme.ts';
 import { ACME_PATH, LETS_ENCRYPT } from '../acme.ts';
 import type { Hit, RuleInput } from './rule.ts';

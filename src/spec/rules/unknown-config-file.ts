@@ -1,4 +1,4 @@
-// Overrides for files that nothing renders have no effect. Paths (/etc/...) are checked in phases/overrides.
+// Overrides for files that nothing renders have no effect. Paths (/etc/...) are checked in operations/check/overrides.
 import { nearest } from '../../lib/nearest.ts';
 import { entriesOf } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';

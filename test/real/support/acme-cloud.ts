@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { Status } from '../../../src/flows/status.ts';
+import type { Status } from '../../../src/operations/status/flow.ts';
 import { consoleRun } from '../../../src/lab/console.ts';
 import { inLab } from '../../../src/lab/namespace.ts';
 import { sh } from '../../../src/remote/shell.ts';

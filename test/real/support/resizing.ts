@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { text as textOf } from 'node:stream/consumers';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
-import type { Status } from '../../../src/flows/status.ts';
+import type { Status } from '../../../src/operations/status/flow.ts';
 import { consoleRun } from '../../../src/lab/console.ts';
 import { inLab } from '../../../src/lab/namespace.ts';
 import type { RunEvent } from '../../../src/model/event.ts';

@@ -1,6 +1,6 @@
 // For tests on twins that somebody has deployed before, which HASTACK_TWINS names by their spec: the commands, as a user types them.
 import { resolve } from 'node:path';
-import type { Status } from '../../../src/flows/status.ts';
+import type { Status } from '../../../src/operations/status/flow.ts';
 import { run, until } from './lab-tools.ts';
 
 export const TWINS = process.env['HASTACK_TWINS'];

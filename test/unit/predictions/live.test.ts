@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { FENCING_CHECK } from '../../../src/components/pacemaker/overview.ts';
 import { TEXTS } from '../../../src/console/texts/languages.ts';
 import { verdictWords } from '../../../src/console/words.ts';
-import type { Status } from '../../../src/flows/status.ts';
+import type { Status } from '../../../src/operations/status/flow.ts';
 import { systemClock } from '../../../src/lib/system-clock.ts';
 import { hostsWithRole } from '../../../src/model/cluster.ts';
 import { Cloud } from '../../../src/server/cloud.ts';

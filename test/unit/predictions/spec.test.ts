@@ -9,7 +9,7 @@ import { runCli } from '../../../src/cli/run.ts';
 import { COMPONENTS } from '../../../src/components/registry.gen.ts';
 import type { Capability } from '../../../src/model/capability.ts';
 import type { SimulationReport } from '../../../src/model/simulation.ts';
-import { predictedFailures } from '../../../src/phases/predict.ts';
+import { predictedFailures } from '../../../src/operations/simulate/predict.ts';
 import { simulationHtml } from '../../../src/render/simulation-html.ts';
 import { cellText } from '../../../src/render/simulation-words.ts';
 import { whatIf } from '../../../src/simulate/what-if.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { COMPONENTS } from '../../../src/components/registry.gen.ts';
 import type { FileOverrides } from '../../../src/model/cluster.ts';
-import { clusterComponents, desiredState } from '../../../src/phases/desired.ts';
+import { clusterComponents, desiredState } from '../../../src/run/desired.ts';
 import { SERVICES, SERVICE_NAMES, isDeployable, knownConfigFiles } from '../../../src/spec/services.ts';
 import { fakeIdentity } from '../../support/fake-identity.ts';
 import { cloudCluster } from '../../support/sample-cluster.ts';

@@ -1,7 +1,7 @@
 // `check` reports a missing address exactly when `plan` could not render the configuration without it.
 import { describe, expect, it } from 'vitest';
 import { COMPONENTS } from '../../../src/components/registry.gen.ts';
-import { clusterComponents, desiredState } from '../../../src/phases/desired.ts';
+import { clusterComponents, desiredState } from '../../../src/run/desired.ts';
 import { checkSpec, requireResolved } from '../../../src/spec/check.ts';
 import { fakeIdentity } from '../../support/fake-identity.ts';
 

@@ -1,7 +1,7 @@
 // Rules about fencing, instance HA and the quorum device; and what is deployed for the device of four members.
 import { expect, it } from 'vitest';
 import { COMPONENTS } from '../../../src/components/registry.gen.ts';
-import { clusterComponents, desiredState } from '../../../src/phases/desired.ts';
+import { clusterComponents, desiredState } from '../../../src/run/desired.ts';
 import { checkSpec, requireCluster, requirePlanned } from '../../../src/spec/check.ts';
 import { fakeIdentity } from '../../support/fake-identity.ts';
 import { CTL4, GOOD, expectFound, expectMended } from '../../support/spec-rules.ts';

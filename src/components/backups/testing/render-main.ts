@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { readBackupFiles } from '../../../cli/backup-files.ts';
 import type { Files } from '../../../cli/world.ts';
-import { hostContext } from '../../../phases/context.ts';
-import { clusterComponents } from '../../../phases/desired.ts';
-import { placeholderIdentity } from '../../../phases/placeholder-identity.ts';
+import { hostContext } from '../../../run/context.ts';
+import { clusterComponents } from '../../../run/desired.ts';
+import { placeholderIdentity } from '../../../run/identity/placeholder-identity.ts';
 import { checkSpec, requireCluster } from '../../../spec/check.ts';
 import { COMPONENTS } from '../../registry.gen.ts';
 import { schedulerFiles } from '../scheduler-settings.ts';

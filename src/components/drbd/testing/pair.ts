@@ -1,7 +1,7 @@
 // The desired state of the two-node-drbd preset, optionally edited.
 import { fakeIdentity } from '../../../../test/support/fake-identity.ts';
-import { clusterContext } from '../../../phases/context.ts';
-import { clusterComponents, desiredState } from '../../../phases/desired.ts';
+import { clusterContext } from '../../../run/context.ts';
+import { clusterComponents, desiredState } from '../../../run/desired.ts';
 import type { FileDesired } from '../../../resources/file.ts';
 import { checkSpec } from '../../../spec/check.ts';
 import { initText } from '../../../spec/init.ts';

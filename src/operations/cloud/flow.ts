@@ -1,0 +1,62 @@
+// `plan --cloud`, `apply --cloud`: only what the cloud of a cluster holds for its users. No host is logged in to.
+import { HastackError } from '../../model/error.ts';
+import type { FoundObject } from '../../model/cloud-objects.ts';
+import { applyCloud, cloudAccessOf, cloudWorkOf, foundInCloud, lookAtCloud } from './cloud-objects.ts';
+import type { CloudAccess, CloudWork, MayRemove, PlannedCloud } from './cloud-objects.ts';
+import type { ContextInput } from '../../run/context.ts';
+import { NO_RENEWAL, identityWish, keptIdentity } from '../../run/identity/identity.ts';
+import { observe } from '../../run/observation.ts';
+import { withRun } from '../../run/run.ts';
+import type { RunInput } from '../../run/run.ts';
+
+export async function planCloudFlow(input: RunInput): Promise<PlannedCloud> {
+  const { context, secrets } = await lookedAt(input);
+  return lookAtCloud(required(cloudWorkOf({ input, context })), secrets);
+}
+
+/** All that the cloud of a cluster holds. */
+export async function exportFlow(input: RunInput): Promise<readonly FoundObject[]> {
+  return foundInCloud(await deployedCloud(input));
+}
+
+/** The administrator's log-in, without the lock of the cluster. */
+export async function deployedCloud(input: RunInput): Promise<CloudAccess & { readonly context: ContextInput }> {
+  const { context, secrets } = await lookedAt(input);
+  const access = cloudAccessOf({ input, context });
+  if (access !== undefined && secrets) return { ...access, context };
+  throw new HastackError({
+    code: 'environment',
+    message: `this machine cannot log in to the cloud of ${input.cluster.name}`,
+    hint: 'deploy it with `hastack apply`; of a cluster that runs, `hastack state pull` fetches the secrets',
+  });
+}
+
+/** `secrets`: there are some here; else the context has placeholders. */
+async function lookedAt(input: RunInput): Promise<{ readonly context: ContextInput; readonly secrets: boolean }> {
+  const { deployed, secrets } = await observe(input);
+  const identity = keptIdentity(identityWish(input, deployed, NO_RENEWAL), secrets);
+  return { context: { cluster: input.cluster, deployed, identity }, secrets: secrets !== undefined };
+}
+
+/** Resolves with how many objects were made, changed or removed. */
+export async function applyCloudFlow(input: RunInput, mayRemove: MayRemove): Promise<number> {
+  return withRun(
+    input,
+    async (run) => {
+      const changed = await applyCloud({ ...required(cloudWorkOf(run)), emit: run.engine.emit }, mayRemove);
+      const seconds = (run.engine.clock.monotonic() - run.started) / 1000;
+      run.engine.emit({ event: 'run-finished', runId: run.id, ok: true, changed, seconds });
+      return changed;
+    },
+    { outcome: (changed) => ({ ok: true, changed }) },
+  );
+}
+
+function required(work: CloudWork | undefined): CloudWork {
+  if (work !== undefined) return work;
+  throw new HastackError({
+    code: 'usage',
+    message: 'the spec does not say what the cloud holds',
+    hint: 'write it below cloud: (projects, networks, flavors, images)',
+  });
+}
