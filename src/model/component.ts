@@ -6,6 +6,7 @@ import type { CephClient } from './ceph.ts';
 import type { Cluster, Host, NetworkUse, Role } from './cluster.ts';
 import type { Departure, Leaving } from './departure.ts';
 import type { ComponentRule, FailureRule } from './failure.ts';
+import type { Guard, Hosted } from './guard.ts';
 import type { MemberGroup } from './member-group.ts';
 import type { Recovery } from './recovery.ts';
 import type { Resource, Script } from './resource.ts';
@@ -272,15 +273,6 @@ export interface Manager {
   readonly nodeReplacement: (ctx: ClusterContext, host: string) => Recovery | undefined;
 }
 
-/** Objects that are tied to one host. It cannot leave the spec while it has any. */
-export interface Hosted {
-  readonly noun: string;
-  /** A read-only script for any member. Prints one `HOST COUNT` per line, or fails. */
-  readonly count: string;
-  /** Completes "Put HOST back and". */
-  readonly fix: (host: string) => string;
-}
-
 /** A component is deployed in steps, in this order; a step is finished on all hosts before the next starts. */
 export type ComponentStep =
   /** `inTurn`: one host after the other, as long as all goes well. */
@@ -337,6 +329,8 @@ export interface Component {
   readonly brokers?: readonly BrokerContribution[];
   readonly mirrored?: readonly MirroredContribution[] | ((cluster: Cluster) => readonly MirroredContribution[]);
   readonly steps: readonly ComponentStep[];
+  /** They refuse a dangerous plan. Run even when the spec does not deploy the component. */
+  readonly guards?: readonly Guard[];
   readonly health?: (ctx: HostContext) => readonly HealthCheck[];
   /** How `hastack recover` brings it back; absent: its failed units are started again. */
   readonly recovery?: (ctx: ClusterContext) => Recovery;

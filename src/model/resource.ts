@@ -39,6 +39,13 @@ export interface Script {
   readonly timeout?: number;
 }
 
+export interface CommandResult {
+  /** Exit status; 124 when the deadline passed, 137 when it was killed. */
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
 /** State of a resource on a host as far as it could be read. */
 export type Reading<S> =
   | {

@@ -1,14 +1,9 @@
 // How commands reach a host. Three implementations: openssh, local, fake.
 // A Session is one persistent connection; scripts run as root in a process group of their own, which the far
 // side kills when the deadline passes, when the script is aborted or when the connection goes.
-import type { Script } from '../model/resource.ts';
+import type { CommandResult, Script } from '../model/resource.ts';
 
-export interface CommandResult {
-  /** Exit status; 124 when the deadline passed, 137 when it was killed. */
-  readonly code: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
+export type { CommandResult };
 
 export interface Session {
   readonly host: string;

@@ -3,7 +3,8 @@
 // calls them safe to destroy, never by force.
 // Manual: https://docs.ceph.com/en/reef/rados/operations/add-or-rm-osds/#removing-osds-manual, /add-or-rm-mons/
 import { plural } from '../../lib/text.ts';
-import type { ClusterContext, Hosted } from '../../model/component.ts';
+import type { ClusterContext } from '../../model/component.ts';
+import type { Hosted } from '../../model/guard.ts';
 import type { Departure, Leaving } from '../../model/departure.ts';
 import type { RecoveryOptions, RecoveryVerdict } from '../../model/recovery.ts';
 import { sh } from '../../remote/shell.ts';

@@ -12,6 +12,7 @@ import { endpoint } from '../galera/endpoint.ts';
 import { CA_FILE } from '../oslo/sections.ts';
 import { vipAddress } from '../shared/vips.ts';
 import { clientDeparture } from './departure.ts';
+import { databaseMoveGuard } from './guard.ts';
 import { MEMBERS_COMMENT, OPTION_FILE, accountOf, databaseClientHosts } from './layout.ts';
 
 /** Seconds. Longer than HAProxy's retry on another member; the client's default is to wait without end. */
@@ -32,6 +33,7 @@ export default component({
     databaseClientHosts(cluster).map((host) => ({ name: accountOf(host).secret, kind: 'password' })),
   steps: [{ on: 'each', resources: (ctx) => [optionFile(ctx), served()] }],
   health: () => [{ name: 'The database answers at its VIP', script: `${ASK} 2>&1` }],
+  guards: [databaseMoveGuard],
   departure: clientDeparture,
   // No process of its own.
   failure: () => [],

@@ -5,7 +5,7 @@ import { fakeIdentity } from '../../../test/support/fake-identity.ts';
 import type { PlannedCluster } from '../../engine/plan.ts';
 import type { Resource } from '../../model/resource.ts';
 import { clusterContext, hostContext } from '../../run/context.ts';
-import { databaseMoveRefusals } from '../../operations/apply/guards/database-move.ts';
+import { guardRefusals } from '../../operations/apply/guards/components.ts';
 import { clusterComponents, desiredState } from '../../run/desired.ts';
 import { checkSpec, requireCluster } from '../../spec/check.ts';
 import { schedulerHosts } from '../backups/layout.ts';
@@ -118,14 +118,15 @@ describe('a plan that changes the members of a deployed Galera', () => {
     ['to other database hosts', APART, { ...CONTROL, sql1: 'database' }, ['Galera is deployed on db1, db2 and db3, and would start empty on sql1']],
     ['by one database host', APART, { ...others, db4: 'database' }, []],
     ['by two controllers', CONTROL, { ...CONTROL, ctl4: 'control', ctl5: 'control' }, []],
-  ])('%s', (_, before, after, reasons) => {
+  ])('%s', async (_, before, after, reasons) => {
     const [deployed, wanted] = [optionFiles(cloud(before)), cloud(after)];
     const read = [...optionFiles(wanted).keys()].map((host) => {
       const state = deployed.has(host) ? { type: 'file', content: deployed.get(host)?.content } : { type: 'absent' };
       return [host, new Map([[`file:${OPTION_FILE}`, { known: true, state }]])] as const;
     });
-    const planned = { readings: { resources: new Map(read) } } as unknown as PlannedCluster;
-    expect(databaseMoveRefusals(wanted.cluster, planned).map(({ reason }) => reason)).toEqual(reasons);
+    const planned = { plan: { changes: [] }, readings: { resources: new Map(read) } } as unknown as PlannedCluster;
+    const refusals = await guardRefusals({ ...wanted, sessions: new Map(), emit: () => undefined }, planned);
+    expect(refusals.map(({ reason }) => reason)).toEqual(reasons);
   }); // prettier-ignore
 });
 

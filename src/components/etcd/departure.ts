@@ -1,6 +1,7 @@
 // A stopped member is removed from etcd, which lowers the majority that the others need.
 // Manual: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/#remove-a-member
-import type { ClusterContext, Hosted } from '../../model/component.ts';
+import type { ClusterContext } from '../../model/component.ts';
+import type { Hosted } from '../../model/guard.ts';
 import type { Departure, Leaving } from '../../model/departure.ts';
 import { sh } from '../../remote/shell.ts';
 import { DONE, asking, next } from '../shared/departure.ts';

@@ -18,6 +18,7 @@ import type { Resource } from '../../model/resource.ts';
 import { file } from '../../resources/file.ts';
 import { runOnce } from '../../resources/run.ts';
 import { withInput } from '../../resources/script.ts';
+import { networkGuard } from './guard.ts';
 import { HOST_NETWORK, settingsOf } from './settings.ts';
 
 const DIRECTORY = '/usr/local/lib/hastack/host-network';
@@ -32,6 +33,7 @@ export default component({
   startedBy: 'host',
   when: ({ hosts }) => hosts.some((host) => host.links !== undefined),
   packages: ['iputils-ping'],
+  guards: [networkGuard],
   steps: [
     {
       on: 'each',

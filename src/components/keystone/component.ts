@@ -34,6 +34,7 @@ import {
   keystoneUwsgi,
   readableFor,
 } from './config.ts';
+import { ldapGuard } from './ldap/guard.ts';
 import { ldapDomain, ldapFiles, ldapForgotten, ldapHealth, ldapLeftovers, withLdapHandler } from './ldap/resources.ts';
 import { PROBE_SECRET, catalogue, setUp } from './objects.ts';
 
@@ -68,6 +69,7 @@ export default component({
   when: (cluster) => 'keystone' in cluster.services,
   packages: ['keystone', ...DATABASE_CLIENT, 'python3-memcache', 'uwsgi-plugin-python3'],
   units: ['keystone.service'],
+  guards: [ldapGuard],
   databases: [{ name: 'keystone', user: 'keystone', secret: DATABASE_SECRET, pools: UWSGI.processes }],
   endpoints: [endpoint],
   ports: [{ port: PORT, protocol: 'tcp', use: 'internal', from: 'members' }],

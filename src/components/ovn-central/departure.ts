@@ -1,7 +1,8 @@
 // A stopped member is removed from both OVN databases. Its files are set aside: with them it could not join again, and a
 // host that stays in the cluster may have to, since the databases run on an odd number of hosts.
 // Manual: ovsdb-server(1), cluster/kick; ovsdb(7), "Clustered Database Service Model"
-import type { ClusterContext, Hosted } from '../../model/component.ts';
+import type { ClusterContext } from '../../model/component.ts';
+import type { Hosted } from '../../model/guard.ts';
 import type { Departure, DepartureTask, Leaving } from '../../model/departure.ts';
 import { sh } from '../../remote/shell.ts';
 import { TIME } from '../../resources/kept-scripts.ts';

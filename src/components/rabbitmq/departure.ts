@@ -1,7 +1,8 @@
 // A stopped member is forgotten, and the others get the replicas that it had. They must have them before the smaller cluster
 // is deployed: that restarts each of them, and a queue with two replicas has no leader meanwhile.
 // Manual: https://www.rabbitmq.com/docs/4.0/clustering#removing-nodes, /quorum-queues#replica-management
-import type { ClusterContext, Hosted } from '../../model/component.ts';
+import type { ClusterContext } from '../../model/component.ts';
+import type { Hosted } from '../../model/guard.ts';
 import type { Departure, Leaving } from '../../model/departure.ts';
 import { sh } from '../../remote/shell.ts';
 import { DONE, asking, next } from '../shared/departure.ts';

@@ -6,10 +6,8 @@ import type { Connections, EngineContext } from '../../engine/context.ts';
 import { planCluster, planReady } from '../../engine/plan.ts';
 import type { PlannedCluster } from '../../engine/plan.ts';
 import { lockCluster } from '../../run/cluster-lock.ts';
-import { requireDatabaseStays } from './guards/database-move.ts';
+import { GUARDS, requireGuards } from './guards/components.ts';
 import { requireOwnBmcs } from './fencing.ts';
-import { requireSafeLdapChange } from './guards/ldap-change.ts';
-import { requireDrainedHosts } from './guards/network-change.ts';
 import { requireRemovedHostsEmpty } from './guards/removed-hosts.ts';
 import type { Run } from '../../run/run.ts';
 import { copyState } from '../../run/state-copy.ts';
@@ -30,11 +28,10 @@ export async function applyPhase(
   run.engine.emit(planReady(first.plan));
   for (const { host, resource, reason } of first.plan.pending ?? [])
     run.engine.emit({ event: 'warning', message: `${host} ${resource}: ${reason}` });
+  const guarded = { ...run.engine, ...run.context, sessions: connections.sessions };
   if (first.plan.changes.length > 0) {
-    await requireRemovedHostsEmpty({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
-    await requireSafeLdapChange({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
-    await requireDrainedHosts({ ...run.engine, ...run.context, sessions: connections.sessions }, first);
-    requireDatabaseStays(run.context.cluster, first);
+    await requireRemovedHostsEmpty(guarded, first);
+    await requireGuards(guarded, first);
     await requireWayIn(run, connections.sessions);
     await requireOwnBmcs(run, connections.sessions);
   }
@@ -49,8 +46,8 @@ export async function applyPhase(
     const planned = await planCluster(engine, run.desired, connections);
     if (planned.factsHash !== first.factsHash) engine.emit(planReady(planned.plan));
     await options.check?.(planned);
-    // Again: a controller may have failed while the operator read the plan.
-    await requireDrainedHosts({ ...engine, ...run.context, sessions: connections.sessions }, planned);
+    const again = GUARDS.filter(({ againUnderLock }) => againUnderLock === true);
+    await requireGuards({ ...guarded, signal: engine.signal }, planned, again);
     await copyState(run, connections.sessions, 'missing');
     return { planned, outcome: await applyCluster(engine, planned, connections) };
   } finally {

@@ -5,13 +5,11 @@ import { planCluster, planReady } from '../../engine/plan.ts';
 import type { PlannedCluster } from '../../engine/plan.ts';
 import { cloudWorkOf, lookAtCloud } from '../cloud/cloud-objects.ts';
 import type { PlannedCloud } from '../cloud/cloud-objects.ts';
-import { databaseMoveRefusals } from './guards/database-move.ts';
+import { guardRefusals } from './guards/components.ts';
 import { desiredOf } from '../../run/desired.ts';
 import { NO_RENEWAL, WHAT_IS_DUE, identityWish, keptIdentity } from '../../run/identity/identity.ts';
-import { ldapRefusals } from './guards/ldap-change.ts';
 import { stateElsewhere, stateIsElsewhere } from '../../run/missing-state.ts';
 import { observe } from '../../run/observation.ts';
-import { networkRefusals } from './guards/network-change.ts';
 import { removedHostRefusals } from './guards/removed-hosts.ts';
 import type { RunInput } from '../../run/run.ts';
 import { resourceKinds } from '../../resources/registry.ts';
@@ -33,13 +31,9 @@ export async function planFlow(input: RunInput): Promise<PlanResult> {
     const elsewhere = secrets === undefined ? await stateElsewhere(cluster.name, connections.sessions) : undefined;
     if (elsewhere !== undefined) throw stateIsElsewhere(elsewhere, cluster.name);
     const read = await planCluster({ kinds: resourceKinds, random, ...stop }, desired, connections);
-    const removed = await removedHostRefusals(
-      { cluster, deployed, sessions: connections.sessions, emit, ...stop },
-      read,
-    );
-    const ldap = await ldapRefusals({ cluster, sessions: connections.sessions, ...stop }, read);
-    const network = await networkRefusals({ deployed, sessions: connections.sessions, ...stop }, read);
-    const refusals = [...read.plan.refusals, ...removed, ...ldap, ...network, ...databaseMoveRefusals(cluster, read)];
+    const guarded = { cluster, deployed, sessions: connections.sessions, emit, ...stop };
+    const removed = await removedHostRefusals(guarded, read);
+    const refusals = [...read.plan.refusals, ...removed, ...(await guardRefusals(guarded, read))];
     const planned = { ...read, plan: { ...read.plan, refusals } };
     emit(planReady(planned.plan));
     if (input.limit !== undefined) return planned;

@@ -1,6 +1,6 @@
 // Who is out of use on purpose, since when and by whom. A host that is off cannot say so itself: the control hosts have a note of
 // it, from when the others begin to do without it until it is given back. It informs people, and allows a change that
-// interrupts the host's network (operations/apply/guards/network-change.ts).
+// interrupts the host's network (components/host-network/guard.ts).
 import { onHosts } from '../../engine/parallel.ts';
 import { quote, raw, sh } from '../../remote/shell.ts';
 import type { Session } from '../../remote/transport.ts';

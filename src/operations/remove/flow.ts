@@ -17,13 +17,12 @@ import { reviewTask } from './work.ts';
 import { openDesk } from '../maintenance/cloud-desk.ts';
 import { withClusterLock } from '../../run/cluster-lock.ts';
 import { clusterContext } from '../../run/context.ts';
-import { databaseMoveRefusals } from '../apply/guards/database-move.ts';
+import { guardRefusals } from '../apply/guards/components.ts';
 import { clusterComponents, desiredOf } from '../../run/desired.ts';
 import { noteKeepers } from '../maintenance/give-back.ts';
 import { hostPower } from '../recover/host-power.ts';
 import { HostSilence } from '../monitoring/host-silence.ts';
 import { NO_RENEWAL, identityWish, keptIdentity } from '../../run/identity/identity.ts';
-import { networkRefusals } from '../apply/guards/network-change.ts';
 import * as stages from './remove-host.ts';
 import type { Removing } from './remove-host.ts';
 import { renewIdentity, withRun } from '../../run/run.ts';
@@ -74,9 +73,8 @@ export async function removeHostFlow(input: RunInput, options: RemoveOptions): P
         const desired = desiredOf(wish, keptIdentity(wish, run.keeper), undefined);
         const planned = await planCluster(run.engine, desired, staying);
         // The deployment would raise these only after the host has been stopped.
-        const network = await networkRefusals({ ...run.engine, deployed, sessions: staying.sessions }, planned);
-        const database = databaseMoveRefusals(smaller.cluster, planned);
-        return { ...planned.plan, refusals: [...planned.plan.refusals, ...network, ...database] };
+        const guarded = { ...run.engine, cluster: smaller.cluster, deployed, sessions: staying.sessions };
+        return { ...planned.plan, refusals: [...planned.plan.refusals, ...(await guardRefusals(guarded, planned))] };
       },
       deploy: async (staying, complete) =>
         deploy(await renewIdentity({ ...run, input: smaller }, NO_RENEWAL), staying, { complete }),

@@ -1,28 +1,22 @@
 // Refuses a plan that moves a deployed Galera away from the services' hosts, or back to them. Blank members would form a
 // new, empty cluster, and a former member would keep running outside the spec. The option files on the hosts tell what is
 // deployed, so this costs no request.
-import { MEMBERS_COMMENT, OPTION_FILE, databaseClientHosts } from '../../../components/database-client/layout.ts';
-import type { PlannedCluster } from '../../../engine/plan.ts';
-import { isManaged } from '../../../formats/managed-header.ts';
-import { listed } from '../../../lib/text.ts';
-import { serviceHosts } from '../../../model/cluster.ts';
-import type { Cluster } from '../../../model/cluster.ts';
-import { HastackError } from '../../../model/error.ts';
-import type { Plan, Reading } from '../../../model/resource.ts';
-import type { FileState } from '../../../resources/file-kind.ts';
+import { isManaged } from '../../formats/managed-header.ts';
+import { listed } from '../../lib/text.ts';
+import { serviceHosts } from '../../model/cluster.ts';
+import type { Guard, GuardContext, Refusals } from '../../model/guard.ts';
+import type { Reading } from '../../model/resource.ts';
+import type { FileState } from '../../resources/file-kind.ts';
+import { MEMBERS_COMMENT, OPTION_FILE, databaseClientHosts } from './layout.ts';
 
 const HINT =
   'Put the role database and services.galera.hosts back as they were: hastack cannot move a deployed Galera.';
 
-export function requireDatabaseStays(cluster: Cluster, planned: PlannedCluster): void {
-  const [first] = databaseMoveRefusals(cluster, planned);
-  if (first !== undefined)
-    throw new HastackError({ code: 'refused', message: `${first.reason}. Nothing was changed.`, hint: first.hint });
-}
+export const databaseMoveGuard: Guard = { order: 30, refusals: databaseMoveRefusals };
 
-export function databaseMoveRefusals(cluster: Cluster, { readings }: PlannedCluster): Plan['refusals'] {
+function databaseMoveRefusals({ cluster, readings }: GuardContext): Refusals {
   // The content is read only where the file differs from the desired one.
-  const files = [...readings.resources].flatMap(([host, resources]) => {
+  const files = [...readings].flatMap(([host, resources]) => {
     const reading = resources.get(`file:${OPTION_FILE}`) as Reading<FileState> | undefined;
     const text = reading?.known === true && reading.state.type === 'file' ? (reading.state.content ?? '') : '';
     return isManaged(text) ? [{ host, lines: text.split('\n') }] : [];
@@ -43,6 +37,6 @@ export function databaseMoveRefusals(cluster: Cluster, { readings }: PlannedClus
   return refusal(`Galera is deployed on ${listed(deployed)}, and would start empty on ${listed(members)}`);
 }
 
-function refusal(reason: string): Plan['refusals'] {
+function refusal(reason: string): Refusals {
   return [{ group: 'galera', reason, hint: HINT }];
 }

@@ -1,13 +1,13 @@
 // Which changes of interfaces need a drained host. test/real/bonds.test.ts does it on twins.
 import { expect, it } from 'vitest';
-import { sampleCluster } from '../../../../test/support/sample-cluster.ts';
-import { ONLY_ADDS } from '../../../components/host-network/settings.ts';
-import { COMPONENTS } from '../../../components/registry.gen.ts';
-import type { PlannedCluster } from '../../../engine/plan.ts';
-import type { Script } from '../../../model/resource.ts';
-import type { Session } from '../../../remote/transport.ts';
-import { clusterComponents } from '../../../run/desired.ts';
-import { requireDrainedHosts } from './network-change.ts';
+import { sampleCluster } from '../../../test/support/sample-cluster.ts';
+import type { PlannedCluster } from '../../engine/plan.ts';
+import type { Script } from '../../model/resource.ts';
+import { requireGuards } from '../../operations/apply/guards/components.ts';
+import type { Session } from '../../remote/transport.ts';
+import { clusterComponents } from '../../run/desired.ts';
+import { COMPONENTS } from '../registry.gen.ts';
+import { ONLY_ADDS } from './settings.ts';
 
 const ALL = ['ctl1', 'ctl2', 'ctl3'];
 const deployed = clusterComponents(sampleCluster(), COMPONENTS);
@@ -34,7 +34,7 @@ async function guard({ changed, status = 4, units = 'inactive\nactive\n', draine
     plan: { changes: changed.map((host) => ({ host, resource: 'run:host-network' })) },
     readings: { resources: new Map(ALL.map((host) => [host, reading])) },
   } as unknown as PlannedCluster;
-  return requireDrainedHosts({ deployed, sessions }, planned);
+  return requireGuards({ cluster: sampleCluster(), deployed, sessions, emit: () => undefined }, planned);
 }
 
 it.each<[string, Case]>([

@@ -1,24 +1,15 @@
 // Refuses a change of the directory that would orphan role assignments or hide accounts: dropping or renaming its domain,
 // another ID attribute, or taking over a domain with accounts of its own. The hosts' keystone.conf tells what is deployed,
 // so other plans cost no extra request. If the database does not answer, the change is refused too.
-import { KEYSTONE_CONF } from '../../../components/keystone/config.ts';
-import { idSourceIn, idSourceOf } from '../../../components/keystone/ldap/layout.ts';
-import type { IdSource } from '../../../components/keystone/ldap/layout.ts';
-import type { PlannedCluster } from '../../../engine/plan.ts';
 import { isManaged } from '../../../formats/managed-header.ts';
 import { plural } from '../../../lib/text.ts';
-import type { Cluster } from '../../../model/cluster.ts';
-import { HastackError } from '../../../model/error.ts';
-import type { Plan, Reading } from '../../../model/resource.ts';
+import type { Guard, GuardContext, Refusals } from '../../../model/guard.ts';
+import type { Reading } from '../../../model/resource.ts';
 import { sh } from '../../../remote/shell.ts';
-import type { Session } from '../../../remote/transport.ts';
 import type { FileState } from '../../../resources/file-kind.ts';
-
-interface Inquiry {
-  readonly cluster: Cluster;
-  readonly sessions: ReadonlyMap<string, Session>;
-  readonly signal?: AbortSignal;
-}
+import { KEYSTONE_CONF } from '../config.ts';
+import { idSourceIn, idSourceOf } from './layout.ts';
+import type { IdSource } from './layout.ts';
 
 interface Risk {
   readonly change: string;
@@ -28,23 +19,19 @@ interface Risk {
   readonly hint: string;
 }
 
-export async function requireSafeLdapChange(inquiry: Inquiry, planned: PlannedCluster): Promise<void> {
-  const [first] = await ldapRefusals(inquiry, planned);
-  if (first !== undefined)
-    throw new HastackError({ code: 'refused', message: `${first.reason}. Nothing was changed.`, hint: first.hint });
-}
+export const ldapGuard: Guard = { order: 10, refusals: ldapRefusals };
 
-export async function ldapRefusals(inquiry: Inquiry, { readings }: PlannedCluster): Promise<Plan['refusals']> {
-  const wanted = inquiry.cluster.ldap === undefined ? undefined : idSourceOf(inquiry.cluster.ldap);
+async function ldapRefusals(ctx: GuardContext): Promise<Refusals> {
+  const wanted = ctx.cluster.ldap === undefined ? undefined : idSourceOf(ctx.cluster.ldap);
   // The content is read only where the file differs from the desired one.
-  const risks = [...readings.resources.values()]
+  const risks = [...ctx.readings.values()]
     .map((resources) => resources.get(`file:${KEYSTONE_CONF}`) as Reading<FileState> | undefined)
     .map((reading) => (reading?.known === true && reading.state.type === 'file' ? (reading.state.content ?? '') : ''))
     .filter(isManaged)
     .flatMap((text) => risksOf(idSourceIn(text), wanted));
-  const refusals: Plan['refusals'][number][] = [];
+  const refusals: Refusals[number][] = [];
   for (const { change, count, loss, hint } of new Map(risks.map((risk) => [risk.count, risk])).values()) {
-    const found = await counted(inquiry, count);
+    const found = await counted(ctx, count);
     if (found === undefined) {
       const reason = `${change} cannot be checked: Keystone's database does not answer`;
       refusals.push({ group: 'keystone', reason, hint: 'Undo this change of the spec until the database is back.' });
@@ -94,7 +81,7 @@ function domainId(name: string): string {
 }
 
 /** From the first host whose database answers. */
-async function counted({ sessions, signal }: Inquiry, query: string): Promise<number | undefined> {
+async function counted({ sessions, signal }: GuardContext, query: string): Promise<number | undefined> {
   for (const session of sessions.values()) {
     const { code, stdout } = await session.run({ text: sh`mariadb -N keystone -e ${query}`, timeout: 60 }, signal);
     if (code === 0 && /^\d+$/.test(stdout.trim())) return Number(stdout);

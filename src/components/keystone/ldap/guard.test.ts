@@ -1,11 +1,11 @@
 // Which changes of the directory are looked into. test/real/ldap.test.ts runs the queries on Keystone's database.
 import { expect, it } from 'vitest';
 import { SAMPLE_LDAP, clusterWithLdap } from '../../../../test/support/sample-ldap.ts';
-import { domainConfigDir } from '../../../components/keystone/ldap/layout.ts';
 import type { PlannedCluster } from '../../../engine/plan.ts';
 import { managedHeader } from '../../../formats/managed-header.ts';
+import { guardRefusals } from '../../../operations/apply/guards/components.ts';
 import type { Session } from '../../../remote/transport.ts';
-import { ldapRefusals } from './ldap-change.ts';
+import { domainConfigDir } from './layout.ts';
 
 const DEPLOYED = `${managedHeader('#')}domain_config_dir = ${domainConfigDir(clusterWithLdap().ldap ?? expect.unreachable())}\n`;
 
@@ -15,8 +15,16 @@ async function reasons(content: string, ldap: object | null, count?: number): Pr
   } as unknown as Session;
   const file = { known: true, state: { type: 'file', content } };
   const resources = new Map([['ctl1', new Map([['file:/etc/keystone/keystone.conf', file]])]]);
-  const inquiry = { cluster: clusterWithLdap(ldap), sessions: new Map([['ctl1', session]]) };
-  const refusals = await ldapRefusals(inquiry, { readings: { resources } } as unknown as PlannedCluster);
+  const input = {
+    cluster: clusterWithLdap(ldap),
+    deployed: [],
+    sessions: new Map([['ctl1', session]]),
+    emit: () => undefined,
+  };
+  const refusals = await guardRefusals(input, {
+    plan: { changes: [] },
+    readings: { resources },
+  } as unknown as PlannedCluster);
   return refusals.map(({ reason }) => reason);
 }
 
