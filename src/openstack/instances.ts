@@ -95,17 +95,25 @@ export async function projectNames(session: Session, signal?: AbortSignal): Prom
   return new Map(found.map(({ id, name }) => [id, name]));
 }
 
-const BODIES: Readonly<Record<Exclude<InstanceAct, 'snapshot'>, unknown>> = {
+const BODIES: Readonly<Record<Exclude<InstanceAct, 'snapshot' | 'move'>, unknown>> = {
   start: { 'os-start': null },
   stop: { 'os-stop': null },
   restart: { reboot: { type: 'SOFT' } },
-  move: { 'os-migrateLive': { host: null, block_migration: 'auto' } },
 };
 
 /** Resolves when Nova has taken it on; how far it is shows in `task`. */
 export async function actOnInstance(session: Session, id: string, act: InstanceAct): Promise<void> {
+  if (act === 'move') return liveMigrate(session, id, null);
+  return postAction(session, id, act === 'snapshot' ? await snapshotOf(session, id) : BODIES[act]);
+}
+
+/** `host`: null lets the scheduler choose. It checks a named host too. */
+export async function liveMigrate(session: Session, id: string, host: string | null): Promise<void> {
+  return postAction(session, id, { 'os-migrateLive': { host, block_migration: 'auto' } });
+}
+
+async function postAction(session: Session, id: string, body: unknown): Promise<void> {
   const path = `/servers/${encodeURIComponent(id)}/action`;
-  const body = act === 'snapshot' ? await snapshotOf(session, id) : BODIES[act];
   await session.request('compute', { method: 'POST', path, version: VERSION, body });
 }
 

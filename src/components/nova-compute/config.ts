@@ -56,11 +56,17 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
     oslo_concurrency: concurrencySection(NAME),
     ...novaNotifications(ctx),
     oslo_messaging_rabbit: RABBIT,
-    // An evacuated instance's directory would otherwise stay on its old host, and a migration back would fail.
-    // Nova forbids this on a shared directory, which an overridden path may be.
-    ...(withCeph(ctx) && hasDefaultInstancesPath(ctx.cluster, ctx.host.name)
-      ? { workarounds: { ensure_libvirt_rbd_instance_dir_cleanup: true } }
-      : {}),
+    workarounds: {
+      // With host-model Nova compares the source's physical CPU, including flags that KVM never offers, and so rejects even
+      // identical hosts (Nova bug 2039803). libvirt still checks the guest's CPU. Also set with a named model: instances
+      // keep host-model until their next hard reboot.
+      skip_cpu_compare_on_dest: true,
+      // An evacuated instance's directory would otherwise stay on its old host, and a migration back would fail.
+      // Nova forbids this on a shared directory, which an overridden path may be.
+      ...(withCeph(ctx) && hasDefaultInstancesPath(ctx.cluster, ctx.host.name)
+        ? { ensure_libvirt_rbd_instance_dir_cleanup: true }
+        : {}),
+    },
   };
 }
 

@@ -1,15 +1,17 @@
 // Which hosts can take the instances of another one as far as their CPUs go, from the CPUs that Nova reports.
+// hastack turns Nova's own comparison off, and libvirt rejects a CPU only after the scheduler has chosen the host.
 // Source: check_can_live_migrate_destination in nova/virt/libvirt/driver.py.
 import type { Cluster } from '../../model/cluster.ts';
 import { canMigrate, commonModelAdvice } from '../../model/cpu-models.ts';
 import { usesHostCpu } from '../../model/guest-cpu.ts';
 import { computeOption } from '../../model/host-option.ts';
+import { listComputeHosts } from '../../openstack/compute-hosts.ts';
 import type { ComputeHost } from '../../openstack/compute-hosts.ts';
-import { movesFrom } from './moves.ts';
-import type { CloudLook, Moves } from './moves.ts';
+import { lookAtCloud, movesFrom } from './moves.ts';
+import type { CloudDesk, CloudLook, Moves } from './moves.ts';
 
 interface CpuLimit {
-  /** Hosts that Nova will reject as destinations. */
+  /** Hosts that libvirt will reject as destinations. */
   readonly excluded: readonly string[];
   readonly warning: string;
 }
@@ -24,9 +26,26 @@ export function compatibleMoves(
   return { ...movesFrom(host, look, limit?.excluded), cpuWarning: limit?.warning ?? null };
 }
 
+/** Where CPUs differ, the hosts to try before the scheduler's choice: compatible ones with enough memory, emptiest first. */
+export async function preferredTargets(
+  desk: Pick<CloudDesk, 'loggedIn'>,
+  host: string,
+  memoryMiB: number,
+): Promise<readonly string[]> {
+  const machines = await desk.loggedIn(listComputeHosts);
+  const source = machines.find(({ name }) => name === host)?.cpu;
+  const older = machines.filter(({ cpu }) => source !== undefined && cpu !== undefined && !canMigrate(source, cpu));
+  if (older.length === 0) return [];
+  return [...(await lookAtCloud(desk)).freeMiB]
+    .filter(([name, free]) => name !== host && free >= memoryMiB && !older.some((each) => each.name === name))
+    .toSorted(([, a], [, b]) => b - a)
+    .map(([name]) => name);
+}
+
 function cpuLimit(cluster: Cluster, host: string, machines: readonly ComputeHost[]): CpuLimit | undefined {
   const source = machines.find(({ name }) => name === host)?.cpu;
   if (source === undefined || !usesHostCpu(cluster, host)) return undefined;
+  // Only the operator's own override turns this comparison off too.
   const compares = (name: string): boolean =>
     !/^true$/i.test(String(computeOption(cluster, name, ['workarounds', 'skip_cpu_compare_on_dest'])));
   const excluded = machines

@@ -45,7 +45,9 @@ function nova(guests: readonly Guest[], targets: readonly Target[] = [{}]) {
   };
   const act = (guest: Guest, body: object): void => {
     const stops = 'os-stop' in body;
-    acts.push(`${stops ? 'stop' : 'migrate'} ${guest.id} at ${Math.round((clock.monotonic() - start) / MINUTE)}`);
+    const to = (body as { 'os-migrateLive'?: { host: string | null } })['os-migrateLive']?.host;
+    const minute = Math.round((clock.monotonic() - start) / MINUTE);
+    acts.push(`${stops ? 'stop' : 'migrate'} ${guest.id}${to ? ` to ${to}` : ''} at ${minute}`);
     const record = { uuid: String(acts.length), status: 'running', updated_at: '' };
     const migrating = { status: 'MIGRATING', task: 'migrating', since: clock.monotonic(), record };
     Object.assign(guest, stops ? { status: 'SHUTOFF' } : migrating);
@@ -154,6 +156,16 @@ it('an older CPU is no destination until the spec names a common model', async (
   const { services } = cloudCluster();
   const common = cloudCluster({ services: { ...services, nova: { ...services['nova'], cpuModel: 'Nehalem-IBRS' } } });
   expect(await plan(common)).toMatchObject({ refusal: null, cpuWarning: null });
+});
+
+it('names compatible destinations, emptiest first, before it lets the scheduler choose', async () => {
+  const targets = [{ features: ['sse4.2', 'popcnt'] }, { reserved: 2048 }, {}, { reserved: 8000 }];
+  const moved = nova([{ id: 'db' }], targets);
+  expect(await moved.drain()).toBe('1 moved');
+  expect(moved.acts).toEqual(['migrate db to cmp4 at 0']);
+  const rejected = nova([{ id: 'db', ends: 'error' }], targets);
+  await rejected.drain();
+  expect(rejected.acts.slice(0, 3)).toEqual(['migrate db to cmp4 at 0', 'migrate db to cmp3 at 1', 'migrate db at 2']);
 });
 
 it('the console refuses a drain to an older CPU too', async () => {

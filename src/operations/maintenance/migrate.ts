@@ -5,10 +5,11 @@ import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import type { Probed } from '../../lib/poll.ts';
 import { HastackError } from '../../model/error.ts';
 import { isStatus } from '../../openstack/api-error.ts';
-import { actOnInstance, readInstance } from '../../openstack/instances.ts';
+import { liveMigrate, readInstance } from '../../openstack/instances.ts';
 import type { CloudInstance } from '../../openstack/instances.ts';
 import { hasEnded, lastLiveMigration } from '../../openstack/migrations.ts';
 import type { Migration } from '../../openstack/migrations.ts';
+import { preferredTargets } from './cpu-targets.ts';
 import { isBusy, mustLeave, obstacleOf } from './instance-states.ts';
 import { POLL_MS } from './moves.ts';
 import type { CloudDesk } from './moves.ts';
@@ -27,13 +28,28 @@ interface Settled {
  * started: this one has stalled, or has left the instance in ERROR.
  */
 export async function moveAway(desk: CloudDesk, host: string, moving: CloudInstance): Promise<string | undefined> {
+  // The API may be failing over; the scheduler's choice needs no list of hosts.
+  const targets = await preferredTargets(desk, host, moving.memoryMiB).catch(() => []);
+  for (const to of targets) {
+    // oxlint-disable-next-line no-await-in-loop
+    if ((await migrate(desk, moving, { host, to })) === undefined) return undefined;
+  }
+  return migrate(desk, moving, { host, to: null });
+}
+
+/** `to`: null lets the scheduler choose. */
+async function migrate(
+  desk: CloudDesk,
+  moving: CloudInstance,
+  { host, to }: { readonly host: string; readonly to: string | null },
+): Promise<string | undefined> {
   const before = await settled(desk, moving);
   if (before.instance?.host !== host || !mustLeave(before.instance)) return undefined;
   const obstacle = obstacleOf(before.instance);
   if (obstacle !== undefined) return obstacle;
   // A request whose answer was lost may have started the migration all the same.
   const rejection = await desk
-    .loggedIn(async (session) => actOnInstance(session, moving.id, 'move'))
+    .loggedIn(async (session) => liveMigrate(session, moving.id, to))
     .then(() => undefined, messageOf);
   const { instance, migration } = await settled(desk, moving, before);
   const events = `openstack server event list ${moving.id}`;
