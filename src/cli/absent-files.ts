@@ -1,6 +1,7 @@
-// For `check`: files that the spec names, that hastack does not read beforehand, and that are not there. These are
+// Files that the spec names, that hastack does not read beforehand, and that are not there. These are
 // warnings, because the machine that checks a spec need not be the one that deploys it.
 import { dirname, isAbsolute, join } from 'node:path';
+import { formatPosition } from '../model/error.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
 import { isThere } from '../spec/load.ts';
@@ -13,7 +14,18 @@ interface Named {
 }
 
 export async function absentFileFindings(loaded: LoadedSpec): Promise<readonly Finding[]> {
-  const named = [...sshFiles(loaded), ...imageFiles(loaded)];
+  return absentOf([...sshFiles(loaded), ...imageFiles(loaded)]);
+}
+
+/** For commands that connect. Not an error: ssh may still log in with a key from the user's own configuration. */
+export async function absentIdentityWarning(loaded: LoadedSpec): Promise<string> {
+  const found = await absentOf(sshFiles(loaded).filter(({ file }) => file === loaded.cluster?.ssh.identityFile));
+  return found
+    .map(({ at, message, remediation }) => `warning: ${formatPosition(at)}: ${message} ${remediation}\n`)
+    .join('');
+}
+
+async function absentOf(named: readonly Named[]): Promise<readonly Finding[]> {
   const there = await Promise.all(named.map(async ({ file }) => isThere(file)));
   return named
     .filter((_, index) => there[index] === false)

@@ -15,7 +15,7 @@ import { labDirectory, stateDirectory } from './state-directory.ts';
 import type { Emit } from '../model/event.ts';
 import { quote } from '../remote/shell.ts';
 import { limitOf } from './limit.ts';
-import { withAcmeCa, withSpecFiles } from './spec-files.ts';
+import { locatedInSpec, withAcmeCa, withSpecFiles } from './spec-files.ts';
 
 interface Request {
   readonly spec: string;
@@ -45,6 +45,10 @@ export async function prepareRun(call: Call<object>, request: Request): Promise<
   }
   const { loaded, cluster, doubts } = await openSpec(request.command, request.spec, courseDay(world.clock.now()));
   world.stderr.write(doubts);
+  if (request.command !== 'check' && cluster.ssh.identityFile !== undefined) {
+    const { absentIdentityWarning } = await import('./absent-files.ts');
+    world.stderr.write(await absentIdentityWarning(loaded));
+  }
   // On real servers, before anything is confirmed: what `check` warns of, also for who never ran it.
   if (request.command === 'apply') {
     for (const { at, message, remediation, severity } of loaded.findings) {
@@ -56,7 +60,7 @@ export async function prepareRun(call: Call<object>, request: Request): Promise<
   return {
     input: {
       ...common,
-      ...(await filesFor(request, cluster, world)),
+      ...(await filesFor(request, { ...loaded, cluster }, world)),
       ...limitOf(cluster, flags.limit),
       ...(await cloudOf(loaded, cluster, world)),
       specText: loaded.text,
@@ -107,7 +111,7 @@ async function prepareLabRun(
   return {
     input: {
       ...common,
-      ...(await filesFor(request, cluster, world)),
+      ...(await filesFor(request, { ...loaded, cluster }, world)),
       ...limitOf(cluster, flags.limit),
       ...withoutFetched(await cloudOf(loaded, cluster, world), request.emit),
       specText: await world.files.read(request.spec),
@@ -121,8 +125,10 @@ async function prepareLabRun(
   };
 }
 
-async function filesFor({ withoutFiles }: Request, cluster: Cluster, world: World) {
-  if (withoutFiles !== true) return withSpecFiles(cluster, world);
+async function filesFor({ withoutFiles }: Request, loaded: LoadedSpec & { readonly cluster: Cluster }, world: World) {
+  const { cluster } = loaded;
+  if (withoutFiles !== true)
+    return withSpecFiles(cluster, world).catch(async (error) => locatedInSpec(error, loaded, world));
   // Those that call the API need the CA; the others must work without its file.
   return { cluster: await withAcmeCa(cluster, world).catch(() => cluster) };
 }

@@ -58,6 +58,17 @@ export async function specFileFindings(
   }));
 }
 
+/** Throws an error of withSpecFiles again, with the position at which the spec names the file. */
+export async function locatedInSpec(
+  error: unknown,
+  check: SpecCheck,
+  world: Pick<World, 'files' | 'clock'>,
+): Promise<never> {
+  const [first] = await specFileFindings(check, world);
+  if (first === undefined || !(error instanceof HastackError)) throw error;
+  throw new HastackError({ code: error.code, at: first.at, message: first.message, hint: first.remediation });
+}
+
 async function faultOf(
   reading: Promise<unknown>,
   keyOf: (file?: string) => string,

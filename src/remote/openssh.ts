@@ -6,11 +6,12 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { limiter } from '../lib/limit.ts';
 import type { Clock } from '../model/clock.ts';
 import type { SshOptions } from '../model/cluster.ts';
 import { HastackError } from '../model/error.ts';
+import type { Position } from '../model/error.ts';
 import { DriverSession } from './driver-session.ts';
 import { bootstrap, driverSource } from './driver.ts';
 import type { HelloFrame } from './frames.ts';
@@ -30,6 +31,8 @@ const BUSY_TRIES = 4;
 export interface OpensshOptions {
   readonly hosts: readonly SshHost[];
   readonly ssh: SshOptions;
+  /** Where the spec names `ssh.configFile`. */
+  readonly configAt?: Position | undefined;
   /** Written here: the ssh configuration of the cluster. */
   readonly configFile: string;
   /** Host keys of the cluster, beside the user's own. */
@@ -54,12 +57,14 @@ export function opensshTransport(options: OpensshOptions): Transport {
 
 /** For ssh itself, too: `ssh -F FILE HOST`. */
 export function writeSshConfig(options: OpensshOptions): void {
-  const user = options.ssh.configFile ?? join(homedir(), '.ssh', 'config');
+  // OpenSSH resolves a relative Include against ~/.ssh, and ignores one that matches no file.
+  const user = resolve((options.ssh.configFile ?? '~/.ssh/config').replace(/^~(?=\/)/, homedir));
   if (options.ssh.configFile !== undefined && !existsSync(user)) {
     throw new HastackError({
       code: 'environment',
       message: `${user} does not exist`,
-      hint: 'Correct ssh.config in the spec, or leave it out to use ~/.ssh/config.',
+      hint: 'Paths in a spec are relative to it. Correct ssh.config, or leave it out to use ~/.ssh/config.',
+      ...(options.configAt && { at: options.configAt }),
     });
   }
   const text = renderSshConfig({

@@ -14,7 +14,7 @@ export interface SshConfigInput {
   readonly ssh: SshOptions;
   /** Of this cluster; the user's come after it. */
   readonly knownHosts: string;
-  /** The user's configuration, or the one the spec names; then the system's. */
+  /** The user's configuration, or the one the spec names; then the system's. Absolute paths, not patterns. */
   readonly includes: readonly string[];
   readonly connectTimeoutSeconds: number;
 }
@@ -24,7 +24,7 @@ export function renderSshConfig(input: SshConfigInput): string {
   for (const host of input.hosts) lines.push(`Host ${word(host.name)}`, `  HostName ${word(host.address)}`);
   lines.push(`Host ${input.hosts.map((host) => word(host.name)).join(' ')}`, ...clusterLines(input.ssh));
   lines.push('Host *', ...safetyLines(input));
-  for (const file of input.includes) lines.push(`Include ${word(file)}`);
+  for (const file of input.includes) lines.push(`Include ${word(file.replaceAll(/[*?[]/g, '[$&]'))}`);
   return `${lines.join('\n')}\n`;
 }
 

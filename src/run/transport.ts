@@ -6,7 +6,7 @@ import type { Transport } from '../remote/transport.ts';
 import { stateLayout } from '../store/state-directory.ts';
 import type { RunInput } from './run.ts';
 
-type Way = Pick<RunInput, 'cluster' | 'stateRoot' | 'access' | 'clock' | 'transport'>;
+type Way = Pick<RunInput, 'cluster' | 'stateRoot' | 'access' | 'clock' | 'transport' | 'positionOf'>;
 
 export function transportTo(way: Way): Transport {
   return way.transport ?? opensshTransport(optionsOf(way));
@@ -19,11 +19,12 @@ export function writtenSshConfig(way: Way): string {
   return options.configFile;
 }
 
-function optionsOf({ cluster, stateRoot, access, clock }: Way): OpensshOptions {
+function optionsOf({ cluster, stateRoot, access, clock, positionOf }: Way): OpensshOptions {
   const { sshConfig, knownHosts } = stateLayout(stateRoot);
   return {
     hosts: cluster.hosts.map((host) => ({ name: host.name, address: host.sshAddress })),
     ssh: access?.ssh ?? cluster.ssh,
+    configAt: positionOf?.(['ssh', 'config']),
     configFile: sshConfig,
     knownHosts: access?.knownHosts ?? knownHosts,
     clock,

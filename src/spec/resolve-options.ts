@@ -16,6 +16,9 @@ const NTP_SERVERS = [
   '3.debian.pool.ntp.org',
 ];
 
+/** `%d` and `${HOME}` become absolute paths. */
+const EXPANDED_BY_SSH = /^(?:%d|\$\{)/;
+
 export function resolveAccess(spec: ClusterSpec, directory: string, defaults: Defaults): Access {
   const { ssh, apt, tls, lab } = spec;
   const beside = (path?: string): string | undefined => (path === undefined ? path : relativeTo(directory, path));
@@ -34,7 +37,7 @@ export function resolveAccess(spec: ClusterSpec, directory: string, defaults: De
       }),
       ...given('configFile', beside(ssh?.config)),
       ...given('jump', ssh?.jump),
-      ...given('identityFile', beside(ssh?.identity)),
+      ...given('identityFile', EXPANDED_BY_SSH.test(ssh?.identity ?? '') ? ssh?.identity : beside(ssh?.identity)),
     },
     apt: { ...withoutUndefined(apt ?? {}), ...given('key', beside(apt?.key)) },
     tls: {
