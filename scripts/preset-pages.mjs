@@ -119,7 +119,7 @@ function page(preset) {
     `${preset.title}. ${FOR_WHOM[preset.name] ?? ''}`,
     '',
     'All times are predictions of [`hastack simulate`](../simulate.md), whose page defines the capabilities. They exclude the',
-    '[known failover faults](../limits.md#known-failover-faults).',
+    '[known failover faults](../../reference/support.md#known-failover-faults).',
     '',
     '## Topology',
     '',

@@ -8,7 +8,8 @@ import { examplesOf, problemsOf } from '../support/manual-examples.ts';
 const GUIDE = readdirSync('docs/guide', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))
   .map((name) => `docs/guide/${name}`);
-const PAGES = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'docs/reference/measurements.md', ...GUIDE];
+const REFERENCE = ['diagnosis', 'formats', 'measurements', 'support'].map((name) => `docs/reference/${name}.md`);
+const PAGES = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', ...REFERENCE, ...GUIDE];
 
 async function problems(markdown: string): Promise<readonly string[]> {
   const all = examplesOf(markdown).map(async (example) =>

@@ -26,7 +26,7 @@ export function acmeVipFindings(
         message: `The services reach ${used.name} at the VIP ${name}, and trust only the internal CA there.`,
         at: positionOf(['tls', 'acme', 'vips']),
         remediation: `Remove ${name} from tls.acme.vips.`,
-        source: 'docs/guide/acme.md',
+        source: 'docs/guide/certificates-and-keys.md',
       },
     ];
   });

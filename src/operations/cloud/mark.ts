@@ -1,6 +1,6 @@
 // How hastack recognises what it created: a tag on projects, images and instances, whose description is the user's, and
 // the description of everything else. The mark names the cluster or file, so that one file never removes another's objects.
-// Notes beside the mark hold the name in the spec and the state of a grace period; docs/guide/cloud.md has the format.
+// Notes beside the mark hold the name in the spec and the state of a grace period; docs/reference/formats.md has the format.
 // What cannot be marked is recorded in the state directory (store/given-rights.ts).
 import { sha256Hex } from '../../lib/hash.ts';
 import { MARK_NOTES, outerKey, ownName } from '../../model/cloud-objects.ts';

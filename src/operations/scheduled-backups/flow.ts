@@ -70,7 +70,7 @@ function answerOf(line: string | undefined, otherwise: string): unknown {
 
 async function onScheduler<T>(input: RunInput, act: (session: Session) => Promise<T>): Promise<T> {
   if (input.cluster.backups === undefined) {
-    const hint = 'Add `backups:` to the spec and run `hastack apply`; see docs/guide/scheduled-backups.md.';
+    const hint = 'Add `backups:` to the spec and run `hastack apply`; see docs/guide/backup.md.';
     throw refused(`${input.cluster.name} has no scheduled backups`, hint);
   }
   const session = await firstSession(input);

@@ -49,7 +49,7 @@ function files({ repository, files: given }: ScheduledBackups): readonly Hit[] {
     ...missing.map((key) => ({
       path: PATH,
       message: `An ${kind.toUpperCase()} repository needs backups.${key}.`,
-      remediation: 'Add it; docs/guide/scheduled-backups.md has an example.',
+      remediation: 'Add it; docs/guide/backup.md has an example.',
     })),
     ...unused.map((key) => ({
       path: ['backups', key],

@@ -12,7 +12,7 @@ export default specRule({
   id: 'spec.host-links',
   severity: 'critical',
   impact: 'The interfaces of the hosts cannot be configured as written.',
-  source: 'docs/guide/host-preparation.md',
+  source: 'docs/guide/networking.md',
   reads: ['networks', 'hosts', 'prepare'],
   check: (input) => {
     if (input.spec.prepare?.network !== true) return withoutEffect(input);

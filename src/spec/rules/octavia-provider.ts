@@ -15,7 +15,7 @@ export default specRule({
             path: ['services', 'octavia'],
             on: 'key',
             message: "Octavia's OVN provider does not work with Neutron's backend ovs.",
-            remediation: 'Set services.octavia.amphora (docs/guide/amphorae.md), or write octavia: false.',
+            remediation: 'Set services.octavia.amphora (docs/guide/load-balancers.md), or write octavia: false.',
           },
         ]
       : [],

@@ -15,7 +15,7 @@ const UNSUPPORTED: readonly (readonly [path: RegExp, advice: string])[] = [
   ],
   [
     /(?:^|\.)(?:acme|lets[-_]?encrypt|certbot)$/i,
-    "ACME (Let's Encrypt) is configured as tls: { acme: { acceptTerms: true } }; see docs/guide/acme.md.",
+    "ACME (Let's Encrypt) is configured as tls: { acme: { acceptTerms: true } }; see docs/guide/certificates-and-keys.md.",
   ],
   [/^tls\.acme\.(?:dns|challenge|provider|wildcard)/i, 'Only HTTP-01 is supported, not DNS-01. Remove the key.'],
   [/^tls\.acme\.(?:eab|external|kid|hmac)/i, 'External account binding is not supported. Remove the key.'],

@@ -32,7 +32,7 @@ export function backupFiles({ backups }: Given): readonly NeededFile[] {
 export function backupText(given: Given): readonly string[] {
   if (!isThere(given.backups)) return [];
   const lines = [
-    '# Instances, volumes and the control plane, daily at 02:00 UTC (docs/guide/scheduled-backups.md).',
+    '# Instances, volumes and the control plane, daily at 02:00 UTC (docs/guide/backup.md).',
     'backups:',
     `  repository: ${JSON.stringify(given.backups)}`,
     ...backupFiles(given).map(({ key, name }) => `  ${key}: ${name}`),

@@ -157,7 +157,7 @@ export const externalInterface: Question = {
     if (other === undefined) return { value: answer };
     return {
       wrong: `to share ${answer}, hastack must configure ${other}, and cannot tell what that is made of`,
-      write: 'write another card, or none; then see docs/guide/host-preparation.md',
+      write: 'write another card, or none; then see docs/guide/networking.md',
     };
   },
   tells: (given) => {

@@ -30,7 +30,7 @@ function storage(given: Given): readonly string[] {
   }
   if (usesNfs(given)) {
     return [
-      '# images and volumes on your NAS (docs/guide/without-ceph.md)',
+      '# images and volumes on your NAS (docs/guide/storage.md)',
       `glance: { store: nfs, server: ${JSON.stringify(given.nfsImages)} }`,
       `cinder: { store: nfs, server: ${JSON.stringify(given.nfsVolumes)} }`,
     ];
@@ -42,7 +42,7 @@ function storage(given: Given): readonly string[] {
 function ceph(given: Given): readonly string[] {
   if (given.disks === EXISTING) {
     return [
-      '# keeps images and the disks of instances: yours, by its ceph.conf and the keyrings beside it (docs/guide/existing-ceph.md)',
+      '# keeps images and the disks of instances: yours, by its ceph.conf and the keyrings beside it (docs/guide/storage.md)',
       'ceph: { existing: { config: ceph/ceph.conf } }',
     ];
   }
@@ -58,7 +58,7 @@ function instanceHa(given: Given): readonly string[] {
   if (countOf(given) < ENOUGH) return [];
   if (hasWatchdog(given)) {
     return [
-      '# restarts the instances of a failed server; one that loses quorum resets itself (docs/guide/watchdog-fencing.md)',
+      '# restarts the instances of a failed server; one that loses quorum resets itself (docs/guide/fencing.md)',
       'instance-ha: { fencing: watchdog }',
     ];
   }

@@ -23,7 +23,7 @@ export const BACKUPS_OFF: Gap = {
   message: 'Backups are off.',
   impact: 'Deleted or damaged data cannot be restored.',
   remediation:
-    'Add `backups:` (docs/guide/scheduled-backups.md), or schedule `hastack backup --to DIR` for the control plane alone.',
+    'Add `backups:` (docs/guide/backup.md), or schedule `hastack backup --to DIR` for the control plane alone.',
 };
 
 const FAILOVER: Gap = {
@@ -42,7 +42,7 @@ const NFS: Gap = {
   message: 'Storage on NFS has no failover.',
   impact:
     'I/O blocks while the NAS is down. Attaching a volume, even in an evacuation, needs the controller that created it.',
-  remediation: 'Use Ceph or a DRBD pair if you need it (docs/guide/without-ceph.md).',
+  remediation: 'Use Ceph or a DRBD pair if you need it (docs/guide/storage.md).',
 };
 
 const CEPH_ALERTS: Gap = {

@@ -70,7 +70,7 @@ function networks(given: Given): string {
   ].join('\n');
 }
 
-const PREPARE = `# hastack configures the interfaces of the servers, and puts a bridge on the shared card: docs/guide/host-preparation.md
+const PREPARE = `# hastack configures the interfaces of the servers, and puts a bridge on the shared card: docs/guide/networking.md
 prepare: { network: true }`;
 
 function vips(given: Given): string {

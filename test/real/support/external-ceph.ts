@@ -9,7 +9,7 @@ import { withInput } from '../../../src/resources/script.ts';
 
 export const CEPH_HOST = 'ceph1';
 const USERS = ['glance', 'cinder', 'cinder-backup'];
-const GUIDE = new URL('../../../docs/guide/existing-ceph.md', import.meta.url);
+const GUIDE = new URL('../../../docs/guide/storage.md', import.meta.url);
 
 /** `lab up` needs a valid spec before that Ceph runs. */
 export function writeCephPlaceholders(directory: string): void {

@@ -1,4 +1,4 @@
-"""The repository's format, version 1: docs/guide/scheduled-backups.md describes it.
+"""The repository's format, version 1: docs/reference/formats.md describes it.
 
 A disk is a chain of layers: one raw stream, then differences. Each layer is a restic snapshot, and so is the manifest,
 which is written last. Tags hold what listing and retention need. They never name restic's ids, which `restic copy`

@@ -9,7 +9,7 @@ const DISK_FAILED: Alert = {
   lasts: '1m',
   summary: 'the Swift disk {{ $labels.disk }} of {{ $labels.host }} cannot be read',
   users: 'No impact while other replicas exist. Another disk failure may lose objects.',
-  remedy: 'hastack status names all failed disks. To replace one, see docs/guide/swift.md.',
+  remedy: 'hastack status names all failed disks. To replace one, see docs/guide/object-storage.md.',
   firedBy: 'lab shell ctl3 -- umount -l /srv/node/NAME',
 };
 
