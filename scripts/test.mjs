@@ -22,6 +22,7 @@ const TWINS = Object.entries(JSON.parse(readFileSync('test/real/specs/twins.json
 const QUICK = [
   'install',
   'lab',
+  'lab-open-proxy',
   'lab-uptime',
   'lab-watchdog',
   'lab-yielding',

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 
 import { requireCoherent } from '../spec/check.ts';
 import { loadSpec } from '../spec/load.ts';
-import { logInText } from './log-in.ts';
+import { labOpenText, logInText } from './log-in.ts';
 
 const cluster = async (example: string) => requireCoherent(await loadSpec(`examples/${example}.yaml`));
 
@@ -17,4 +17,11 @@ it('names no dashboard where there is none, and nothing that only the lab reache
   const place = { cluster: await cluster('three-controllers'), stateRoot: '.hastack/campus' };
   expect(logInText(place, false)).toBe('Log in:\n  command line  source .hastack/campus/credentials/openrc\n');
   expect(logInText(place, true)).not.toContain('https://');
+  expect(logInText(place, true)).not.toContain('lab open');
+});
+
+it('names `lab open` for twins with a dashboard', async () => {
+  const place = { cluster: await cluster('five-servers'), stateRoot: '.hastack/cloud/lab' };
+  expect(logInText(place, true)).toContain('in your browser: hastack lab open\n');
+  expect(labOpenText(place.cluster, ['my cloud.yaml'])).toContain("hastack lab open 'my cloud.yaml'\n");
 });

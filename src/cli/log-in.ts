@@ -15,7 +15,8 @@ interface Place {
 /** Empty where there is no Keystone, and so nothing to log in to. */
 export function logInText({ cluster, stateRoot }: Place, lab: boolean): string {
   if (!('keystone' in cluster.services)) return '';
-  if (lab) return 'The cloud of the twins answers inside the lab only: `hastack verify --lab` uses it.\n';
+  if (lab)
+    return `The cloud of the twins answers inside the lab only: \`hastack verify --lab\` uses it.\n${labOpenText(cluster)}`;
   const openrc = join(stateRoot, 'credentials', 'openrc');
   const dashboardVip = vipFor(cluster, { service: 'horizon', audiences: ['public'] }, 'public');
   const vip = cluster.vips.find(({ name }) => name === dashboardVip);
@@ -26,4 +27,10 @@ export function logInText({ cluster, stateRoot }: Place, lab: boolean): string {
   const edge = edgeVip(cluster);
   const portal = edge === undefined ? [] : [`  desktops      ${edgeOrigin(edge)}/`];
   return ['Log in:', ...dashboard, ...portal, `  command line  source ${quote(openrc)}`, ''].join('\n');
+}
+
+/** Empty where the cloud has no web pages. `words`: what names the lab on the command line. */
+export function labOpenText(cluster: Place['cluster'], words: readonly string[] = []): string {
+  if (!('horizon' in cluster.services) && edgeVip(cluster) === undefined) return '';
+  return `To use the twins' cloud in your browser: ${['hastack lab open', ...words.map((word) => quote(word))].join(' ')}\n`;
 }

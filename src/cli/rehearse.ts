@@ -1,10 +1,12 @@
 // hastack rehearse: boots twins of the user's own cluster, deploys to them, breaks them, reports, removes them.
 import { exitCodeOf, HastackError } from '../model/error.ts';
+import { asTyped } from './as-typed.ts';
 import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
 import { programOf } from './drill.ts';
 import { eventOutput } from './event-output.ts';
 import { imageFor } from './guest-image.ts';
+import { labOpenText } from './log-in.ts';
 import { specArgument } from './spec-argument.ts';
 
 interface RehearseFlags {
@@ -54,11 +56,13 @@ async function rehearse(call: Call<RehearseFlags>, spec: string): Promise<number
   // A misspelt drill is said before twins are booted for it.
   chosenDrills(flags.drills ?? []);
   const output = await eventOutput(call);
+  let hint = '';
   try {
     const [{ openTwins }, { imageContents }] = await Promise.all([import('./lab/twins.ts'), import('./lab/up.ts')]);
     const { cluster, options } = await openTwins(call, spec, 'rehearse');
     const { rehearseFlow } = await import('../operations/rehearse/flow.ts');
     const { signal, ...lab } = options;
+    const state = flags.state === undefined ? [] : ['--state', flags.state];
     const result = await rehearseFlow({
       lab: {
         ...lab,
@@ -75,15 +79,18 @@ async function rehearse(call: Call<RehearseFlags>, spec: string): Promise<number
         '--json',
         '--lab',
         ...(flags.drills === undefined ? [] : ['--drills', flags.drills.join(',')]),
-        ...(flags.state === undefined ? [] : ['--state', flags.state]),
+        ...state,
         spec,
       ],
       keep: flags.keep ?? false,
       ...(signal === undefined ? {} : { signal }),
     });
+    const isDeployed = result.steps.some(({ name, ok }) => name === 'apply' && ok);
+    if (flags.keep === true && flags.json !== true && isDeployed) hint = labOpenText(cluster, [...state, spec]);
     return result.exitCode;
   } finally {
     output.close();
+    world.stdout.write(asTyped(hint, world.env));
   }
 }
 
