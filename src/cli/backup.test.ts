@@ -30,6 +30,7 @@ it('says what a restore destroys before what it does', () => {
     backup: '/b/campus-1',
     takenAt: '2026-06-01T12:01:00.000Z',
     destroys: ['every row written since'],
+    differences: [],
     steps: [{ host: 'ctl1', does: 'stop MariaDB' }],
     continuedFrom: '2026-06-02T00:00:00.000Z',
   });

@@ -1,7 +1,8 @@
 // hastack restore: a backup back onto the cluster. Says what it destroys, and asks.
 import { formatDuration } from '../lib/text.ts';
 import { HastackError } from '../model/error.ts';
-import type { RestorePlan } from '../operations/restore/flow.ts';
+import { describeDifference } from '../operations/restore/differences.ts';
+import type { RestorePlan, RestoreResult } from '../operations/restore/flow.ts';
 import type { RunInput } from '../run/run.ts';
 import { asTyped } from './as-typed.ts';
 import { command, toggle } from './command.ts';
@@ -16,6 +17,7 @@ interface RestoreFlags {
   readonly from?: string;
   readonly only?: readonly string[];
   readonly dryRun?: boolean;
+  readonly acceptDifferences?: boolean;
   readonly identity?: string;
 }
 
@@ -27,6 +29,7 @@ export const restoreCommand = command<RestoreFlags, [string]>({
     'prepared while the cluster runs. The services that use the databases are then stopped, the data is restored and',
     'compared with the backup, and the services are started and checked. If the command is interrupted, run it again',
     'to resume.',
+    'It refuses when instances or volumes differ from the backup; --dry-run lists the differences.',
     'Parts: galera, keystone (its keys), rabbitmq, ovn-central, swift-rings and valkey, as deployed. --only selects some of them.',
     '`--only state` restores into an empty state directory and contacts no host.',
   ].join('\n'),
@@ -53,6 +56,7 @@ export const restoreCommand = command<RestoreFlags, [string]>({
       brief: 'Only these parts',
     },
     dryRun: toggle('Say what would be destroyed and done, and stop'),
+    acceptDifferences: toggle('Restore although instances or volumes differ, if none of them could run twice'),
     identity: text('FILE', 'age identity to read it with; that of the state directory unless given'),
   },
   positional: { kind: 'tuple', parameters: [specArgument] },
@@ -84,17 +88,12 @@ async function restore(call: Call<RestoreFlags>, spec: string): Promise<number> 
       await agreed(call, plan);
       output = await eventOutput({ ...call, flags: { ...flags, json: false } });
     };
-    const result = await restoreFlow(input, { from, only, identity, dryRun: flags.dryRun ?? false, agree });
+    const { dryRun = false, acceptDifferences = false } = flags;
+    const result = await restoreFlow(input, { from, only, identity, dryRun, acceptDifferences, agree });
     output.close();
     if (flags.json) world.stdout.write(`${JSON.stringify(result)}\n`);
     else if (result.state === 'dry-run') world.stdout.write(planText(result.plan));
-    else
-      world.stdout.write(
-        asTyped(
-          `restored and healthy after ${formatDuration(result.seconds)}; \`hastack plan\` says what differs from the spec\n`,
-          world.env,
-        ),
-      );
+    else world.stdout.write(asTyped(resultText(result), world.env));
     return 0;
   } finally {
     output.close();
@@ -114,7 +113,18 @@ async function agreed({ flags, world }: Call<RestoreFlags>, plan: RestorePlan): 
   if ((await confirm({ message: 'Restore?', initialValue: false })) !== true) throw refused;
 }
 
-export function planText({ backup, takenAt, destroys, steps, continuedFrom }: RestorePlan): string {
+function resultText({ plan, seconds }: RestoreResult): string {
+  const done = `restored and healthy after ${formatDuration(seconds)}; \`hastack plan\` says what differs from the spec`;
+  const heading = 'These changed after the backup; see "If the cloud has changed" in docs/guide/backup.md:';
+  return [done, ...differenceLines(heading, plan), ''].join('\n');
+}
+
+function differenceLines(heading: string, { differences }: RestorePlan): readonly string[] {
+  return differences.length === 0 ? [] : [heading, ...differences.map((each) => `  ${describeDifference(each)}`)];
+}
+
+export function planText(plan: RestorePlan): string {
+  const { backup, takenAt, destroys, steps, continuedFrom } = plan;
   return [
     `${backup}, taken at ${takenAt}`,
     ...(continuedFrom === undefined ? [] : [`goes on with the restore that was begun at ${continuedFrom}`]),
@@ -122,6 +132,8 @@ export function planText({ backup, takenAt, destroys, steps, continuedFrom }: Re
     ...destroys.map((what) => `  ${what}`),
     'It does:',
     ...steps.map(({ host, does }) => `  ${host}: ${does}`),
+    ...differenceLines('The cloud differs from the backup:', plan),
+    ...(plan.refused ? ['The restore would be refused because of these differences.'] : []),
     '',
   ].join('\n');
 }

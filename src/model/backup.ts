@@ -48,6 +48,8 @@ export interface BackupScratch {
   facts(target: RestoreTarget): Script;
   /** Not exit 0: it is damaged; says what on standard output. */
   check(target: RestoreTarget): Script;
+  /** Prints the rows of an SQL statement, unescaped. */
+  query(target: RestoreTarget, sql: string): Script;
   remove(target: RestoreTarget): Script;
 }
 

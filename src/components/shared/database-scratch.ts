@@ -7,7 +7,7 @@ import { checksumScript, roomCheck, UNPACK } from './database-copy.ts';
 const LONGEST_SECONDS = 6 * 3600;
 const START_SECONDS = 180;
 
-export const SCRATCH_SCRIPTS: BackupScratch = { load, facts, check, remove };
+export const SCRATCH_SCRIPTS: BackupScratch = { load, facts, check, query, remove };
 
 function load(target: RestoreTarget): string {
   const { place, unit } = namesOf(target);
@@ -42,6 +42,11 @@ bad=$(printf '%s\\n' "$out" | grep -v -E '(OK|^sys\\..*|^(note|info|warning) .*)
 [ -z "$bad" ] || { printf '%s\\n' "$bad"; exit 1; }
 printf '%s\\n' "$out" | grep -c 'OK$'`,
   };
+}
+
+function query(target: RestoreTarget, sql: string): { readonly text: string; readonly timeout: number } {
+  const options = sh`--batch --raw --skip-column-names --default-character-set=utf8mb4 -e ${sql}`;
+  return { text: `${clientOf(target, 'mariadb')} ${options}`, timeout: 600 };
 }
 
 function remove(target: RestoreTarget): { readonly text: string; readonly timeout: number } {

@@ -18,12 +18,13 @@ import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { systemClock } from '../../lib/system-clock.ts';
 import { systemRandom } from '../../lib/system-random.ts';
+import { HastackError } from '../../model/error.ts';
 import type { RunEvent } from '../../model/event.ts';
 import { FakeTransport } from '../../remote/fake.ts';
 import { localPipe } from '../../remote/pipe.ts';
 import { checkHashes, openBackup, startBackup } from '../../store/backup-directory.ts';
-import { restoreBackup, restoreSteps } from '../restore/restore.ts';
-import type { Restoring } from '../restore/restore.ts';
+import { hasPassedGate, restoreBackup, restoreSteps } from '../restore/restore.ts';
+import type { Restoring, Verdict } from '../restore/restore.ts';
 import { takeBackup } from './take.ts';
 import { chooseHost } from './tools.ts';
 import type { BackupTools, NamedBackup } from './tools.ts';
@@ -64,6 +65,7 @@ const store: NamedBackup = {
         text: `cd /var/lib/scratch-${key}; for f in *; do printf '%s\\t%s\\n' "$f" "$(cat "$f")"; done`,
       }),
       check: () => ({ text: 'echo 2' }),
+      query: () => ({ text: 'exit 1' }),
       remove: ({ key }) => ({ text: `rm -rf /var/lib/scratch-${key}` }),
     },
   },
@@ -171,6 +173,7 @@ function restoring({ path, manifest }: Awaited<ReturnType<typeof take>>, host = 
     secretSteps: store.secrets?.install({ 'store/key': 'the-key' }) ?? [],
     units: new Map(HOSTS.map((each) => [each, ['keystone.service', 'glance-api.service']])),
     hosts: HOSTS,
+    abandoned: () => undefined,
     finished: () => {
       finished += 1;
       return Promise.resolve();
@@ -317,6 +320,41 @@ describe('restoring', () => {
     expect(readFileSync(at('ctl1', 'log'), 'utf8')).toContain('finished');
     expect(readFileSync(at('ctl2', 'log'), 'utf8')).not.toContain('finished');
     expect(readdirSync(join(root, 'shared'))).toEqual([]);
+  });
+
+  const gated = async (tools: BackupTools, wanted: Restoring, verdict: Verdict) => {
+    const [part] = wanted.streams;
+    if (part === undefined) throw new Error('no part');
+    const decide = async () => {
+      for (const host of HOSTS) expect(readFileSync(at(host, 'active'), 'utf8')).toBe('');
+      return verdict;
+    };
+    const gate = (await hasPassedGate(tools, wanted, part)) ? { part } : { part, decide };
+    return restoreBackup(tools, { ...wanted, gate });
+  };
+
+  it('starts the services again and replaces nothing when the gate refuses, also after a kill', async () => {
+    const wanted = restoring(await take());
+    const refusal = new HastackError({ code: 'refused', message: 'it differs', hint: '' });
+    damage();
+    const whole = await world();
+    await expect(gated(whole.tools, wanted, { refusal })).rejects.toThrow(refusal);
+    for (let killAt = 1; killAt < whole.scripts(); killAt += 1) {
+      await expect(gated((await world(killAt)).tools, wanted, { refusal })).rejects.toThrow(Killed);
+      await expect(gated((await world()).tools, wanted, { refusal })).rejects.toThrow(refusal);
+      expect(readFileSync(at('ctl1', 'db/user'), 'utf8')).toBe('nobody');
+      for (const host of HOSTS) expect(readFileSync(at(host, 'active'), 'utf8')).toBe('keystone.service\n');
+    }
+  }, 120_000);
+
+  it('corrects the restored rows before the services start, also when it was killed after the gate', async () => {
+    const wanted = restoring(await take());
+    damage();
+    const corrections = `[ ! -s /var/lib/active ]; echo corrected >${DATA}/user`;
+    const failing = { ...wanted, secretSteps: [{ host: 'ctl1', does: 'keys', script: { text: 'exit 1' } }] };
+    await expect(gated((await world()).tools, failing, { corrections })).rejects.toThrow('exit status 1');
+    await gated((await world()).tools, wanted, { corrections: 'exit 1' });
+    expect(readFileSync(at('ctl1', 'db/user'), 'utf8')).toBe('corrected\n');
   });
 
   it('finishes after a kill at any script', async () => {

@@ -5,7 +5,8 @@ import { HastackError } from '../../model/error.ts';
 import type { BackupManifestPart } from '../../store/backup-directory.ts';
 import { openSealedFile } from '../../store/sealed-file.ts';
 import { compareFacts, parseFacts } from './facts.ts';
-import { ask, chooseHost, note, randomKey, SILENCE_SECONDS } from './tools.ts';
+import { withScratch } from './scratch.ts';
+import { ask, chooseHost } from './tools.ts';
 import type { BackupTools, NamedBackup } from './tools.ts';
 
 export interface VerifiedPart {
@@ -52,20 +53,8 @@ async function inScratch(
   { path, identity }: Verifying,
   { part, backup }: { readonly part: BackupManifestPart; readonly backup: NamedBackup },
 ): Promise<Outcome> {
-  const scratch = backup.stream?.scratch;
-  if (scratch === undefined) throw new Error(`${part.name} has no scratch`);
   const host = await chooseHost(tools, backup);
-  const target = {
-    host,
-    key: randomKey(tools),
-    contentBytes: Number(part.before['content-bytes'] ?? 0),
-    streamBytes: part.plainBytes,
-  };
-  note(tools, host, `restoring ${part.title} into a place of their own, to look at them`);
-  const { pipe, signal } = tools;
-  try {
-    const input = await openSealedFile(join(path, part.file), identity);
-    await pipe({ host, program: scratch.load(target), input, silenceSeconds: SILENCE_SECONDS, signal });
+  return withScratch(tools, { file: join(path, part.file), identity, part, backup, host }, async (scratch, target) => {
     const agreement = compareFacts(part, parseFacts(await ask(tools, host, scratch.facts(target))));
     const checked = (await ask(tools, host, scratch.check(target))).trim();
     const { differences, compared, moving } = agreement;
@@ -75,13 +64,7 @@ async function inScratch(
       ok: true,
       detail: `${compared} tables have the checksums of the backup${changed}; ${checked} tables checked`,
     };
-  } finally {
-    // Not by the signal of the run: what was interrupted is removed too.
-    await tools.sessions
-      .get(host)
-      ?.run(scratch.remove(target))
-      .catch(() => undefined);
-  }
+  });
 }
 
 async function readToEnd(path: string, identity: string): Promise<void> {

@@ -1,4 +1,4 @@
-// `hastack restore`: check the backup → connect → lock → choose hosts → (what is destroyed is agreed to) → bring, stop,
+// `hastack restore`: check the backup → connect → lock → choose hosts → compare it with the cloud → ask → bring, stop,
 // put in place, compare, start → wait until healthy. `state` alone needs no host: it fills an empty state directory.
 // Resumable: run again after a kill, it goes on with the attempt in the state directory.
 import { join } from 'node:path';
@@ -6,6 +6,8 @@ import { checkReachable } from '../../engine/connect.ts';
 import type { Connections } from '../../engine/context.ts';
 import type { MemberStep } from '../../model/member-group.ts';
 import { HastackError } from '../../model/error.ts';
+import { checkCloud } from './cloud-check.ts';
+import type { Difference } from './differences.ts';
 import { restoreBackup, restoreSteps } from './restore.ts';
 import type { RestorePart, RestoreStep, Restoring } from './restore.ts';
 import { chooseHost, randomKey } from '../backup/tools.ts';
@@ -13,6 +15,7 @@ import type { BackupTools, NamedBackup } from '../backup/tools.ts';
 import { awaitHealthy } from '../../run/await-healthy.ts';
 import { backupParts, backupTools, quietUnits } from '../backup/backup-parts.ts';
 import { withClusterLock } from '../../run/cluster-lock.ts';
+import { clusterContext } from '../../run/context.ts';
 import { withRun } from '../../run/run.ts';
 import type { Run, RunInput } from '../../run/run.ts';
 import { checkHashes, openBackup } from '../../store/backup-directory.ts';
@@ -29,6 +32,10 @@ export interface RestorePlan {
   readonly takenAt: string;
   /** What is lost, for the question. */
   readonly destroys: readonly string[];
+  /** What happened to instances and volumes since the backup. */
+  readonly differences: readonly Difference[];
+  /** Present when these differences keep the restore from running. */
+  readonly refused?: true;
   readonly steps: readonly Pick<MemberStep, 'host' | 'does'>[];
   /** When the attempt that is continued was begun; absent: it is a new one. */
   readonly continuedFrom?: string;
@@ -39,6 +46,7 @@ export interface RestoreOptions {
   /** Names of parts; empty: all but the operator's state. */
   readonly only: readonly string[];
   readonly dryRun: boolean;
+  readonly acceptDifferences: boolean;
   readonly identity: string;
   /** May refuse by throwing. */
   readonly agree: (plan: RestorePlan) => Promise<void>;
@@ -86,7 +94,7 @@ export async function restoreFlow(input: RunInput, options: RestoreOptions): Pro
 interface Prepared {
   readonly restoring: Restoring;
   readonly attempt: RestoreAttempt;
-  readonly plan: RestorePlan;
+  readonly plan: Omit<RestorePlan, 'differences'>;
 }
 
 interface Opened {
@@ -128,12 +136,13 @@ async function prepare(run: Run, tools: BackupTools, { path, manifest, options }
     secretSteps: wanted.flatMap(({ secrets: own }) => own?.install(pick(secrets, own.names)) ?? []),
     units: quietUnits(run.context),
     hosts: run.desired.hosts,
+    abandoned: () => forgetAttempt(run.state.root),
     finished: async () => {
       await keepSecrets(run, pick(secrets, names));
       forgetAttempt(run.state.root);
     },
   };
-  const plan: RestorePlan = {
+  const plan = {
     backup: path,
     takenAt: manifest.finishedAt,
     destroys: wanted.map(({ destroys }) => destroys),
@@ -151,12 +160,17 @@ interface Acting {
 }
 
 async function act({ run, tools, connections, options }: Acting, prepared: Prepared): Promise<RestoreResult> {
-  const { restoring, attempt, plan } = prepared;
+  const { restoring, attempt } = prepared;
+  const ctx = clusterContext(run.context);
+  const { differences, refusal, gate } = await checkCloud(tools, { ctx, restoring, accept: options.acceptDifferences });
+  const plan: RestorePlan = { ...prepared.plan, differences, ...(refusal === undefined ? {} : { refused: true }) };
   const seconds = (): number => (tools.clock.monotonic() - run.started) / 1000;
   if (options.dryRun) return { state: 'dry-run', plan, steps: [], seconds: seconds() };
-  await options.agree(plan);
+  // An interrupted attempt may have stopped the services: the gate starts them before it refuses.
+  if (refusal !== undefined && plan.continuedFrom === undefined) throw refusal;
+  if (refusal === undefined) await options.agree(plan);
   rememberAttempt(run.state.root, attempt);
-  const steps = await restoreBackup(tools, restoring);
+  const steps = await restoreBackup(tools, { ...restoring, gate });
   await awaitHealthy(run, connections.sessions, HEALTHY_SECONDS);
   run.engine.emit({ event: 'run-finished', runId: run.id, ok: true, changed: steps.length, seconds: seconds() });
   return { state: 'restored', plan, steps, seconds: seconds() };

@@ -3,11 +3,11 @@
 //
 // Resumable after a kill at any moment: every restore has a key, every step that is done leaves a mark under it on its
 // host, and the same command with the same key goes on after the last mark.
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { BackupStream, RestoreTarget } from '../../model/backup.ts';
 import { HastackError } from '../../model/error.ts';
 import type { MemberStep } from '../../model/member-group.ts';
-import { sh } from '../../remote/shell.ts';
+import { raw, sh } from '../../remote/shell.ts';
 import type { BackupManifestPart } from '../../store/backup-directory.ts';
 import { openSealedFile } from '../../store/sealed-file.ts';
 import { compareFacts, parseFacts } from '../backup/facts.ts';
@@ -32,9 +32,22 @@ export interface Restoring {
   readonly units: QuietUnits;
   /** Hosts on which marks are removed at the end. */
   readonly hosts: readonly string[];
+  readonly gate?: Gate | undefined;
+  /** The attempt was given up before it changed anything. */
+  readonly abandoned: () => void;
   /** Everything is done, and users may write: called before the marks go, or the same restore would be done again. */
   readonly finished: () => Promise<void>;
 }
+
+/** Decides, once the services have stopped, whether one part may be replaced. */
+export interface Gate {
+  readonly part: RestorePart;
+  /** Absent: an earlier run of this attempt has passed. */
+  readonly decide?: () => Promise<Verdict>;
+}
+
+/** After a refusal the services start again. Corrections are a script, run on the restored part before they start. */
+export type Verdict = { readonly refusal: HastackError } | { readonly corrections: string };
 
 export interface RestoreStep {
   readonly host: string;
@@ -67,6 +80,7 @@ export async function restoreBackup(tools: BackupTools, restoring: Restoring): P
   };
   for (const each of streams) done.push(await stage(tools, restoring, each));
   if (quiet) await runAll('stop', stopSteps(units, directory));
+  await passGate(tools, restoring);
   await runAll('secrets', secretSteps);
   for (const each of streams) {
     const target = targetOf(each, restoring);
@@ -75,15 +89,52 @@ export async function restoreBackup(tools: BackupTools, restoring: Restoring): P
     const marks = directoryOf(restoring, stream);
     await runAll(`${each.part.name}-replace`, stream.replace(target), marks);
     done.push(await compare(tools, each, `${marks}/${each.part.name}-compared.done`));
+    if (each === restoring.gate?.part) {
+      const script = { text: sh`sh -eu ${gateMark(restoring, each)}` };
+      await runAll('correct', [{ host: each.host, does: 'correct the records', script }], marks);
+    }
     await runAll(`${each.part.name}-finish`, stream.finish(target), marks);
   }
   if (quiet) await runAll('start', startSteps(units, directory));
   await restoring.finished();
-  const marked = [directory, ...streams.map(({ backup }) => directoryOf(restoring, backup.stream))];
-  for (const host of restoring.hosts) {
-    await tools.sessions.get(host)?.run({ text: sh`rm -rf ${[...new Set(marked)]}` }, tools.signal);
-  }
+  await removeMarks(tools, restoring);
   return done;
+}
+
+/** From here on the attempt has begun to replace data, and a later run has to finish it. */
+export async function hasPassedGate(tools: BackupTools, restoring: Restoring, part: RestorePart): Promise<boolean> {
+  return holds(tools, part.host, { text: sh`[ -e ${gateMark(restoring, part)} ]` });
+}
+
+async function passGate(tools: BackupTools, restoring: Restoring): Promise<void> {
+  const { gate, units } = restoring;
+  if (gate?.decide === undefined) return;
+  const verdict = await gate.decide();
+  if ('corrections' in verdict) {
+    // The mark holds the corrections, so that a resumed run has them.
+    const mark = gateMark(restoring, gate.part);
+    const text = sh`set -e; mkdir -p ${dirname(mark)}; printf '%s\n' ${verdict.corrections} >${mark}.new; sync ${mark}.new; mv ${mark}.new ${mark}`;
+    await ask(tools, gate.part.host, { text });
+    return;
+  }
+  // Marks first: after a kill in between, the next run must stop the services again.
+  await removeMarks(tools, restoring, 'stop-*.done');
+  for (const { host, script } of startSteps(units, directoryOf(restoring))) await ask(tools, host, script);
+  restoring.abandoned();
+  await removeMarks(tools, restoring);
+  throw verdict.refusal;
+}
+
+function gateMark(restoring: Restoring, { backup }: RestorePart): string {
+  return `${directoryOf(restoring, backup.stream)}/corrections.sh`;
+}
+
+/** `pattern`: only these marks. */
+async function removeMarks(tools: BackupTools, restoring: Restoring, pattern?: string): Promise<void> {
+  const directory = directoryOf(restoring);
+  const all = new Set([directory, ...restoring.streams.map(({ backup }) => directoryOf(restoring, backup.stream))]);
+  const text = pattern === undefined ? sh`rm -rf ${[...all]}` : sh`rm -f ${directory}/${raw(pattern)}`;
+  for (const host of restoring.hosts) await tools.sessions.get(host)?.run({ text }, tools.signal);
 }
 
 function stepsOf(each: RestorePart, restoring: Restoring): readonly MemberStep[] {

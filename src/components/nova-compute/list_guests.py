@@ -1,0 +1,30 @@
+"""Prints Nova's guests as libvirt has them, running or not, as JSON. Read-only."""
+import json
+from typing import Any
+from xml.etree import ElementTree
+
+import libvirt
+
+
+def describe(domain: Any) -> dict[str, Any] | None:
+    """None for a domain that Nova did not define."""
+    root = ElementTree.fromstring(domain.XMLDesc())
+    nova = root.find("metadata/{*}instance")
+    if nova is None:
+        return None
+    return {
+        "id": domain.UUIDString(),
+        "name": nova.findtext("{*}name", ""),
+        "running": bool(domain.isActive()),
+        "vcpus": int(root.findtext("vcpu", "0")),
+        "memoryMiB": int(root.findtext("memory", "0")) // 1024,
+        "diskGiB": int(nova.findtext("{*}flavor/{*}disk", "0")),
+        # Nova gives the disk of a volume the volume's id as its serial number.
+        "volumes": [serial.text for serial in root.findall("devices/disk/serial")],
+        "macs": [mac.get("address") for mac in root.findall("devices/interface/mac")],
+    }
+
+
+if __name__ == "__main__":
+    guests = [describe(domain) for domain in libvirt.openReadOnly("qemu:///system").listAllDomains()]
+    print(json.dumps([guest for guest in guests if guest is not None]))

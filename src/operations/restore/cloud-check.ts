@@ -1,0 +1,73 @@
+// Refuses to restore databases that no longer describe the cloud. With an old record, a hard reboot starts a second
+// guest on the disk of a moved instance, and extending a volume that has grown cuts it.
+import type { ClusterContext } from '../../model/component.ts';
+import { HastackError } from '../../model/error.ts';
+import { sh } from '../../remote/shell.ts';
+import { note } from '../backup/tools.ts';
+import type { BackupTools } from '../backup/tools.ts';
+import { anythingAtRisk, describeDifference, differencesOf } from './differences.ts';
+import type { Difference } from './differences.ts';
+import { readInventory } from './inventory.ts';
+import { readRecords } from './records.ts';
+import { hasPassedGate } from './restore.ts';
+import type { Gate, Restoring, Verdict } from './restore.ts';
+
+export interface CloudCheck {
+  /** At the time of the plan. */
+  readonly differences: readonly Difference[];
+  /** Why the plan is refused. */
+  readonly refusal: HastackError | undefined;
+  /** Compares again when the APIs have stopped: users went on working while the operator read the plan. */
+  readonly gate?: Gate;
+}
+
+interface CheckInput {
+  readonly ctx: ClusterContext;
+  readonly restoring: Restoring;
+  /** `--accept-differences`: those of the plan are no reason to refuse, unless they are unsafe. */
+  readonly accept: boolean;
+}
+
+const NOTHING_TO_CHECK: CloudCheck = { differences: [], refusal: undefined };
+const SHOWN = 20;
+
+export async function checkCloud(tools: BackupTools, { ctx, restoring, accept }: CheckInput): Promise<CloudCheck> {
+  const part = restoring.streams.find(({ backup }) => backup.stream?.scratch !== undefined);
+  const isCloud = ['nova-compute', 'cinder'].some((component) => ctx.members(component).length > 0);
+  if (part === undefined || !isCloud) return NOTHING_TO_CHECK;
+  if (await hasPassedGate(tools, restoring, part)) return { ...NOTHING_TO_CHECK, gate: { part } };
+  const records = await readRecords(tools, restoring, part);
+  const compare = async (accepted: (difference: Difference) => boolean): Promise<CloudCheck> => {
+    note(tools, part.host, "comparing the backup's instances and volumes with the hypervisors and the storage");
+    const inventory = await readInventory(tools, ctx);
+    const differences = differencesOf(records, inventory);
+    const refused = anythingAtRisk(inventory) ? differences.filter((each) => each.unsafe || !accepted(each)) : [];
+    return { differences, refusal: refused.length > 0 ? refusalOf(refused) : undefined };
+  };
+  const planned = await compare(() => accept);
+  const shown = new Set(planned.differences.map(describeDifference));
+  const decide = async (): Promise<Verdict> => {
+    if (planned.refusal !== undefined) return { refusal: planned.refusal };
+    const { differences, refusal } = await compare((each) => shown.has(describeDifference(each)));
+    return refusal === undefined ? { corrections: sizeCorrections(differences) } : { refusal };
+  };
+  return { ...planned, gate: { part, decide } };
+}
+
+/** Cinder resizes to what the owner asks for without reading the present size, so a smaller record could cut a volume. */
+function sizeCorrections(differences: readonly Difference[]): string {
+  return differences
+    .filter(({ sizeGiB }) => sizeGiB !== undefined)
+    .map(({ id, sizeGiB }) => sh`mariadb -e ${`UPDATE cinder.volumes SET size = ${sizeGiB} WHERE id = '${id}'`}`)
+    .join('\n');
+}
+
+function refusalOf(differences: readonly Difference[]): HastackError {
+  const lines = differences.slice(0, SHOWN).map(describeDifference);
+  if (differences.length > SHOWN) lines.push(`and ${differences.length - SHOWN} more, which --dry-run lists`);
+  return new HastackError({
+    code: 'refused',
+    message: ['nothing was restored, because the cloud differs from this backup:', ...lines].join('\n  '),
+    hint: 'Restore a newer backup, or undo these changes. Otherwise shut down the marked guests with `virsh shutdown ID`, so that none can run twice, and add --accept-differences. See "If the cloud has changed" in docs/guide/backup.md.',
+  });
+}

@@ -1,0 +1,150 @@
+// How the guests and volumes of today differ from a backup's records. Pure.
+import type { Guest, Inventory, Listing, StoredVolume } from './inventory.ts';
+import type { InstanceRecord, Records, VolumeRecord } from './records.ts';
+
+export interface Difference {
+  readonly subject: 'instance' | 'volume' | 'host';
+  readonly id: string;
+  /** The owner's text. */
+  readonly name: string;
+  readonly change: 'moved' | 'resized' | 'started' | 'stopped' | 'attachments' | 'created' | 'deleted' | 'unknown';
+  readonly detail: string;
+  /** The guest runs on a disk that the old records let a second guest open. */
+  readonly unsafe?: true;
+  /** Of a resized volume, today. */
+  readonly sizeGiB?: number;
+}
+
+type Change = Pick<Difference, 'change' | 'detail' | 'unsafe'>;
+
+/** Values of Nova's `vm_state`. The others, such as `error` and `resized`, allow both. */
+const RUNNING = new Set(['active', 'paused', 'rescued']);
+const NOT_RUNNING = new Set(['stopped', 'suspended', 'shelved', 'soft-delete']);
+/** Statuses in which a volume may never have existed on the storage. */
+const NOT_STORED = new Set(['creating', 'error', 'error_deleting']);
+
+export function differencesOf(records: Records, { guests, volumes }: Inventory): readonly Difference[] {
+  const unread = (what: string, listing: Listing<unknown>): readonly Difference[] =>
+    listing.unread.map(({ host, reason }) => ({
+      subject: 'host',
+      id: host,
+      name: host,
+      change: 'unknown',
+      detail: `its ${what} cannot be listed: ${reason}`,
+    }));
+  return [
+    ...unread('guests', guests),
+    ...unread('volumes', volumes),
+    ...instanceDifferences(records, guests),
+    ...volumeDifferences(records.volumes, volumes),
+  ];
+}
+
+/** Whether a restore can harm anything. It cannot on a rebuilt cluster, which has no guest and no volume. */
+export function anythingAtRisk({ guests, volumes }: Inventory): boolean {
+  return [guests.found, guests.unread, volumes.found, volumes.unread].some(({ length }) => length > 0);
+}
+
+export function describeDifference({ subject, id, name, detail, unsafe }: Difference): string {
+  // Quoted: a name may hold control characters.
+  const named = name === '' || name === id ? id : `${JSON.stringify(name).replaceAll(/\p{C}/gu, '?')} (${id})`;
+  return `${subject} ${named}: ${detail}${unsafe ? ' (running: must be shut down first)' : ''}`;
+}
+
+function instanceDifferences({ instances, volumes }: Records, guests: Listing<Guest>): readonly Difference[] {
+  const known = new Set(instances.map(({ id }) => id));
+  const knownVolumes = new Set(volumes.map(({ id }) => id));
+  const unread = new Set<string | null>(guests.unread.map(({ host }) => host));
+  const changed = instances.flatMap((record) => {
+    const own = guests.found.filter(({ id }) => id === record.id);
+    if (own.length === 0 && (record.host === null || record.state === 'error' || unread.has(record.host))) return [];
+    return changesOf(record, own, knownVolumes).map((change) => ({
+      id: record.id,
+      name: record.name ?? '',
+      ...change,
+    }));
+  });
+  const created = guests.found
+    .filter(({ id }) => !known.has(id))
+    .map((guest) => ({
+      id: guest.id,
+      name: guest.name,
+      change: 'created' as const,
+      detail: `created since the backup, on ${guest.host}`,
+      ...unsafeIf(guest.running && guest.volumes.some((id) => knownVolumes.has(id))),
+    }));
+  return [...changed, ...created].map((each) => ({ subject: 'instance', ...each }));
+}
+
+function changesOf(
+  record: InstanceRecord,
+  guests: readonly Guest[],
+  knownVolumes: ReadonlySet<string>,
+): readonly Change[] {
+  const elsewhere = guests.filter(({ host }) => host !== record.host);
+  // A stopped guest may be the definition that an evacuation left behind on the failed host.
+  const guest =
+    elsewhere.find(({ running }) => running) ?? guests.find(({ host }) => host === record.host) ?? elsewhere[0];
+  if (guest === undefined) return [{ change: 'deleted', detail: 'deleted or shelved since the backup' }];
+  const changes: Change[] = [];
+  if (guest.host !== record.host)
+    changes.push({
+      change: 'moved',
+      detail: `moved from ${record.host ?? 'no host'} to ${guest.host}`,
+      ...unsafeIf(guest.running),
+    });
+  if (sizeOf(guest) !== sizeOf(record))
+    changes.push({ change: 'resized', detail: `resized from ${sizeOf(record)} to ${sizeOf(guest)}` });
+  if (guest.running && NOT_RUNNING.has(record.state))
+    changes.push({ change: 'started', detail: 'started since the backup' });
+  if (!guest.running && RUNNING.has(record.state))
+    changes.push({ change: 'stopped', detail: 'stopped since the backup' });
+  const attached = (noun: string, id: string): Change => ({
+    change: 'attachments',
+    detail: `${noun} ${id} was attached`,
+    ...unsafeIf(guest.running && knownVolumes.has(id)),
+  });
+  const detached = (noun: string, id: string): Change => ({
+    change: 'attachments',
+    detail: `${noun} ${id} was detached`,
+  });
+  return [
+    ...changes,
+    ...without(guest.volumes, record.volumes).map((id) => attached('volume', id)),
+    ...without(record.volumes, guest.volumes).map((id) => detached('volume', id)),
+    ...without(guest.macs, record.macs).map((mac) => attached('port', mac)),
+    ...without(record.macs, guest.macs).map((mac) => detached('port', mac)),
+  ];
+}
+
+function unsafeIf(unsafe: boolean): Pick<Difference, 'unsafe'> {
+  return unsafe ? { unsafe } : {};
+}
+
+function sizeOf({ vcpus, memoryMiB, diskGiB }: Guest | InstanceRecord): string {
+  return `${vcpus} vCPU/${memoryMiB} MiB/${diskGiB} GiB`;
+}
+
+function without(all: readonly string[], others: readonly string[]): readonly string[] {
+  return all.filter((each) => !others.includes(each));
+}
+
+function volumeDifferences(records: readonly VolumeRecord[], stored: Listing<StoredVolume>): readonly Difference[] {
+  const sizes = new Map(stored.found.map(({ id, sizeGiB }) => [id, sizeGiB]));
+  const known = new Set(records.map(({ storageId }) => storageId));
+  const changed = records.flatMap(({ id, storageId, name, status, sizeGiB }): Difference[] => {
+    const about = { subject: 'volume', id, name: name ?? '' } as const;
+    const size = sizes.get(storageId);
+    if (size === sizeGiB) return [];
+    if (size !== undefined)
+      return [{ ...about, change: 'resized', detail: `resized from ${sizeGiB} to ${size} GiB`, sizeGiB: size }];
+    if (NOT_STORED.has(status) || stored.unread.length > 0) return [];
+    return [{ ...about, change: 'deleted', detail: 'deleted or migrated since the backup' }];
+  });
+  const created = stored.found
+    .filter(({ id }) => !known.has(id))
+    .map(({ id, sizeGiB }): Difference => {
+      return { subject: 'volume', id, name: '', change: 'created', detail: `created since the backup, ${sizeGiB} GiB` };
+    });
+  return [...changed, ...created];
+}
