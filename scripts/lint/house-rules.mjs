@@ -3,10 +3,12 @@
 //   io       Node's I/O modules and the clients of services only in the rooms that are for it
 //   ambient  no clock, timer, randomness or process environment outside the edge: they are passed in
 //   deletes  destructive requests to OpenStack only in the ownership check (deletes.mjs)
+//   programs no program of 15 lines or more in a template literal (programs.mjs)
 // test/unit/lint.test.ts plants a violation of each and proves that the lint sees it.
 import { dirname, join, relative, sep } from 'node:path';
 
 import { DESTRUCTIVE, mayDelete } from './deletes.mjs';
+import { mayEmbed, PROGRAM_LINES } from './programs.mjs';
 import {
   AMBIENT_FILES,
   forbidden,
@@ -136,4 +138,20 @@ const deletes = {
   },
 };
 
-export default { meta: { name: 'house' }, rules: { rooms, io, ambient, deletes } };
+const programs = {
+  create(context) {
+    const from = pathInSource(context.filename);
+    if (from === undefined || mayEmbed(from)) return {};
+    return {
+      TemplateLiteral(node) {
+        const text = node.quasis.map(({ value }) => value.cooked ?? value.raw).join('');
+        const lines = text.split('\n').filter((line) => line.trim() !== '').length;
+        if (lines < PROGRAM_LINES) return;
+        const message = `${lines} lines in a string: move them to a file, import it as #programs/PATH, and pass values with lib/fill.ts`;
+        context.report({ node, message });
+      },
+    };
+  },
+};
+
+export default { meta: { name: 'house' }, rules: { rooms, io, ambient, deletes, programs } };

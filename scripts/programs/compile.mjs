@@ -1,23 +1,21 @@
-// Wraps each .py and .sh file below src/components and src/lab in a module in build/programs/, so that they can import a
-// program's text: `import gate from '#programs/galera/gate.sh'`. The build and the tests run it first.
+// Wraps each program file below src/ in a module in build/programs/, so that its text can be imported by its path:
+// `#programs/remote/driver.pl`, or without `components/`, `#programs/galera/gate.sh`. The build and the tests run it first.
 import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 import { writeAtomically } from '../write-atomically.mjs';
 
 const SOURCES = resolve(import.meta.dirname, '../../src');
-const PREFIXES = { components: '', lab: 'lab/' };
 const MODULES = resolve(import.meta.dirname, '../../build/programs');
 
 export function compilePrograms() {
   const names = [];
-  for (const [directory, prefix] of Object.entries(PREFIXES)) {
-    for (const file of filesIn(join(SOURCES, directory), /\.(?:py|sh)$/)) {
-      if (/(?:^|\/)(?:testing|__golden__)\//.test(file)) continue;
-      const text = readFileSync(join(SOURCES, directory, file), 'utf8');
-      writeAtomically(join(MODULES, `${prefix}${file}.js`), `export default ${JSON.stringify(text)};\n`);
-      names.push(prefix + file);
-    }
+  for (const file of filesIn(SOURCES, /\.(?:py|sh|pl|awk|js)$/)) {
+    if (/(?:^|\/)(?:testing|__golden__)\//.test(file)) continue;
+    const name = file.replace(/^components\//, '');
+    const text = readFileSync(join(SOURCES, file), 'utf8');
+    writeAtomically(join(MODULES, `${name}.js`), `export default ${JSON.stringify(text)};\n`);
+    names.push(name);
   }
   for (const module of filesIn(MODULES, /\.js$/)) {
     if (!names.includes(module.replace(/\.js$/, ''))) rmSync(join(MODULES, module), { force: true });

@@ -2,6 +2,8 @@
 // An API's own health page needs no token, so it stays green while the API rejects every user.
 // The credentials are in a file on the host, because `status` also runs where the cluster's secrets are not.
 // Upstream: https://docs.openstack.org/api-ref/identity/v3/#password-authentication-with-scoped-authorization
+import program from '#programs/token-check.sh';
+import { fill } from '../lib/fill.ts';
 import { component } from '../model/component.ts';
 import type { HealthCheck, HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
@@ -48,27 +50,14 @@ export default component({
 
 /** 403 passes: the API has validated the token, and then applied its policy to a user who may only read. */
 export function tokenScript(probe: TokenProbe): string {
-  return sh`export CURL_CA_BUNDLE=${CA_FILE}; login=${probe.loginFile}; cache=${probe.cacheFile}; umask 077
-[ -e "$login" ] || { echo 'not checked before the next apply'; exit 0; }
-ask() {
-  code=$(echo "X-Auth-Token: $token" | curl -s -m 15 -H @- -o /dev/null -w '%{http_code}' "$(echo "$2" | sed "s/%(tenant_id)s/$project/")")
-  case $code in 200 | 403) ;; 000) echo "$1 does not answer" ;; *) echo "$1 answers $code" ;; esac
-}
-ask_all() {
-  token=$(printf '%s\\n' "$answer" | tr -d '\\r' | sed -n 's/^x-subject-token: //Ip')
-  project=$(printf '%s\\n' "$answer" | tail -n 1 | python3 -Sc 'import json; print(json.loads(input())["token"]["project"]["id"])' 2>/dev/null)
-  set -- ${probe.apis.flatMap(({ name, url }) => [name, url])}
-  failed=$(while [ $# -gt 0 ]; do ask "$1" "$2" & shift 2; done | sort | paste -sd ';' | sed 's/;/; /g')
-}
-failed=401
-if [ -n "$(find "$cache" -mmin -1 2>/dev/null)" ]; then answer=$(cat "$cache"); ask_all; fi
-case $failed in *401*)
-  answer=$(curl -sSfi -m 15 --json "@$login" ${`${probe.identityUrl}/auth/tokens?nocatalog`} 2>&1) ||
-    { echo "keystone issues no token: $(printf '%s\\n' "$answer" | grep -a '^curl')"; exit 1; }
-  printf '%s\\n' "$answer" >"$cache"; ask_all
-esac
-[ -z "$failed" ] || { echo "$failed"; exit 1; }
-echo ${probe.apis.map(({ name }) => name).join(', ')}`;
+  return fill(program.trimEnd(), {
+    CA_FILE: sh`${CA_FILE}`,
+    LOGIN_FILE: sh`${probe.loginFile}`,
+    CACHE_FILE: sh`${probe.cacheFile}`,
+    NAMES_AND_URLS: sh`${probe.apis.flatMap(({ name, url }) => [name, url])}`,
+    TOKENS_URL: sh`${`${probe.identityUrl}/auth/tokens?nocatalog`}`,
+    NAMES: sh`${probe.apis.map(({ name }) => name).join(', ')}`,
+  });
 }
 
 function apisOf(ctx: HostContext): TokenProbe['apis'] {

@@ -11,6 +11,9 @@
 // its confirmation comes up with the change and loses it at once.
 // A step that fails is tried UNDO_TRIES times, anew after a power cut, and then never again: it would overwrite repairs.
 // Source: systemd.timer(5), systemd.unit(5), flock(1).
+import undoArm from '#programs/engine/undo-arm.sh';
+import undoRun from '#programs/engine/undo-run.sh';
+import { fill } from '../lib/fill.ts';
 import type { ResourceId } from '../model/resource.ts';
 import { quote, sh } from '../remote/shell.ts';
 import { SSH_CONNECTION } from '../remote/ssh-connection.ts';
@@ -34,24 +37,7 @@ const FAILED = `${DIRECTORY}/failed`;
 const UNIT = 'hastack-undo';
 const EXIT_IF_OVER = `[ -n "$(ls ${STEPS})" ] || { [ ! -e ${DIRECTORY}/given-up ] || exit ${GIVEN_UP}; exit ${TAKEN_BACK}; }`;
 
-const RUN = `#!/bin/sh
-# Takes back changes that were not confirmed. Written by hastack.
-exec 9>${DIRECTORY}/lock
-flock 9
-cd ${STEPS} || exit 0
-for try in $(seq ${UNDO_TRIES}); do
-  [ "$try" = 1 ] || sleep 5
-  for step in $(ls -r); do
-    if said=$(cd "$step" && sh -e ./back 2>&1); then rm -rf -- "$step"; else printf '%s\\n' "$said" | tee "$step/error" >&2; fi
-  done
-  [ -n "$(ls)" ] || exit 0
-done
-touch ${DIRECTORY}/given-up
-for step in *; do sync "$step/error"; mv -T -- "$step" "${FAILED}/\${step#*.}"; done
-sync ${FAILED} ${STEPS}
-echo 'giving up; the earlier state is in ${FAILED}' >&2
-exit 1
-`;
+const RUN = fill(undoRun, { DIRECTORY, STEPS, UNDO_TRIES, FAILED });
 
 const SERVICE = `# Written by hastack.
 [Unit]
@@ -92,34 +78,18 @@ export interface UndoStep {
  * one; a way back that has begun is stopped, or it would undo what comes now.
  */
 export function armScript(steps: readonly UndoStep[]): string {
-  return `set -e
-${SSH_CONNECTION}
-umask 077
-mkdir -p ${STEPS} ${FAILED}
-changed=no
-${put(`${DIRECTORY}/run`, RUN)}
-${put(`/etc/systemd/system/${UNIT}.service`, SERVICE)}
-${put(`/etc/systemd/system/${UNIT}.timer`, TIMER)}
-[ "$changed" = no ] || systemctl daemon-reload
-[ "$(systemctl is-enabled ${UNIT}.service)" = enabled ] || systemctl --quiet enable ${UNIT}.service
-${startTimer()}
-systemctl --no-warn stop ${UNIT}.service
-systemctl reset-failed ${UNIT}.service 2>/dev/null || :
-rm -f ${DIRECTORY}/given-up
-ssh_connection >${DIRECTORY}/connection
-last=$(ls ${STEPS} | tail -n 1); last=\${last%%.*}; last=\${last:-1000}
-keep() {
-  for step in ${STEPS}/*; do [ "\${step#*/steps/*.}" != "$1" ] || return 0; done
-  last=$((last + 1))
-  rm -rf ${DIRECTORY}/new; mkdir ${DIRECTORY}/new
-  (cd ${DIRECTORY}/new; undo >back)
-  sync ${DIRECTORY}/new/* ${DIRECTORY}/new
-  rm -rf "${FAILED}/$1"
-  mv -T ${DIRECTORY}/new "${STEPS}/$last.$1"
-}
-${steps.map(({ id, text }) => `undo() {\n${text}\n}\n${sh`keep ${encodeURIComponent(id)}`}`).join('\n')}
-sync ${STEPS}
-`;
+  return fill(undoArm, {
+    SSH_CONNECTION,
+    STEPS,
+    FAILED,
+    PUT_RUN: put(`${DIRECTORY}/run`, RUN),
+    PUT_SERVICE: put(`/etc/systemd/system/${UNIT}.service`, SERVICE),
+    PUT_TIMER: put(`/etc/systemd/system/${UNIT}.timer`, TIMER),
+    UNIT,
+    START_TIMER: startTimer(),
+    DIRECTORY,
+    KEEP_STEPS: steps.map(({ id, text }) => `undo() {\n${text}\n}\n${sh`keep ${encodeURIComponent(id)}`}`).join('\n'),
+  });
 }
 
 /** Again after the changes: they may take long on a busy host. */

@@ -1,6 +1,9 @@
 // The shell of the unit kind. Reading is one `systemctl show` for all units of a host and no process per stamp.
 // A start is done when the unit is active; for services that tell systemd nothing (Type=simple and the like) when it
 // has been active for a second, because those are "active" also when they crash at once.
+import unitFunctions from '#programs/resources/unit-functions.sh';
+import readUnits from '#programs/resources/unit-read.sh';
+import { fill } from '../lib/fill.ts';
 import { sh } from '../remote/shell.ts';
 import { FORMER_CONDITION, fullUnitName, HELD_DIRECTORY, holdPath, STAMP_DIRECTORY } from '../model/unit.ts';
 import type { ChangeAction } from '../model/resource.ts';
@@ -56,31 +59,13 @@ export function readUnitsScript(items: readonly UnitDesired[]): string {
     `${HELD_DIRECTORY}/${fullUnitName(name)}`,
     holdPath(name),
   ]);
-  return `[ -d /run/systemd/system ] || exit 0
-for again in 1 2 3 4 5 6; do
-  show=$(${sh`systemctl show --property ${PROPERTIES} -- ${names}`}) || exit 0
-  case "$show" in *NeedDaemonReload=yes*) [ "$again" = 6 ] || sleep 0.5 ;; *) break ;; esac
-done
-${sh`set -- ${paths}`}
-i=0
-stamp() {
-  echo "unit $i"; i=$((i + 1)); v=
-  if [ -f "$1" ]; then IFS= read -r v <"$1" || :; fi
-  printf 'Stamp=%s\\n' "$v"
-  l=
-  if [ -f "$2" ]; then echo Held=yes
-  elif [ -f "$3" ]; then while IFS= read -r l && ${sh`[ "$l" != ${FORMER_CONDITION} ]`}; do :; done <"$3"; fi
-  ${sh`[ "$l" != ${FORMER_CONDITION} ] || echo Held=yes`}
-}
-stamp "$1" "$2" "$3"; shift 3
-while IFS= read -r l; do
-  # An empty line stands between two units.
-  if [ -z "$l" ]; then if [ $# -gt 0 ]; then stamp "$1" "$2" "$3"; shift 3; fi; else printf '%s\\n' "$l"; fi
-done <<SHOW
-$show
-SHOW
-echo ${END_MARK}
-`;
+  return fill(readUnits, {
+    SHOW_UNITS: sh`systemctl show --property ${PROPERTIES} -- ${names}`,
+    SET_PATHS: sh`set -- ${paths}`,
+    IS_OTHER_LINE: sh`[ "$l" != ${FORMER_CONDITION} ]`,
+    REPORT_HELD: sh`[ "$l" != ${FORMER_CONDITION} ] || echo Held=yes`,
+    END_MARK,
+  });
 }
 
 /**
@@ -185,62 +170,4 @@ ${sh`if [ "$v" != ${configHash} ]; then case $(systemctl show -P ActiveState -- 
 }
 
 // Services say a lot after the line that matters (MariaDB: dozens): the lines that name a cause come last.
-const FUNCTIONS = `# Else enabling a unit that has an init script as well makes update-rc.d reload systemd: hundreds of milliseconds each time.
-export SYSTEMCTL_SKIP_SYSV=1
-unit_failed() {
-  journalctl --no-pager --output=cat --lines=${JOURNAL_LINES} --unit="$1" </dev/null >&2 || :
-  log=$(journalctl --no-pager --output=cat --lines=${SEARCHED_LINES} --unit="$1" </dev/null 2>/dev/null | grep -v -F '[Note]') || :
-  # Some write to files of their own, which have the name of the service.
-  for f in /var/log/"\${1%%[-.@]*}"/*.log; do
-    [ -z "$(find "$f" -mmin -5 2>/dev/null)" ] || log="$log
-$(tail -n 60 "$f")"
-  done
-  why=$(printf '%s\\n' "$log" | grep -iE 'already in use|another (server|instance)|no space left|permission denied' | tail -n 3) || :
-  [ -n "$why" ] || why=$(printf '%s\\n' "$log" | grep -E '\\[ERROR\\]|\\[error\\]|\\[ALERT\\]|ERROR|[Ff]atal' | grep -v 'Aborting' | tail -n 3) || :
-  [ -z "$why" ] || printf '%s\\n' "$why" >&2
-  echo "unit $1 $2: $(systemctl show --property ActiveState,SubState,Result --value -- "$1" | tr '\\n' ' ')" >&2
-  exit 1
-}
-# Once for all that was changed: systemd takes a good part of a second for it, and a cloud has sixty units a host.
-reread() {
-  case "$(systemctl show --property NeedDaemonReload --value -- "$@")" in *yes*) systemctl daemon-reload ;; esac
-}
-# Other states (static, indirect, generated, alias) cannot be changed.
-enable_unit() {
-  case "$1/$(systemctl is-enabled -- "$2" 2>/dev/null)" in enable/disabled | enable/enabled-runtime | disable/enabled*) ;; *) return 0 ;; esac
-  e=$(systemctl --no-reload "$1" -- "$2" </dev/null 2>&1) || { printf '%s\\n' "$e" >&2; echo "cannot $1 unit $2" >&2; exit 1; }
-}
-bring_up() {
-  deadline=$(($(date +%s) + $3))
-  # A unit that failed too often is refused until that is forgotten.
-  [ "$1" = reload ] || systemctl reset-failed -- "$2" </dev/null 2>/dev/null || :
-  # After a reload that failed the unit goes on with its old configuration: a restart would end even that.
-  verb=$1
-  [ "$1" != reload ] || verb=reload-or-restart
-  rc=0
-  timeout "$3" systemctl "$verb" -- "$2" </dev/null || rc=$?
-  [ "$rc" -ne 124 ] || unit_failed "$2" "did not $1 within $3 s"
-  [ "$rc" -eq 0 ] || unit_failed "$2" "did not $1"
-  wait_active "$1" "$2" "$3"
-}
-wait_active() {
-  seen=0; last=
-  while :; do
-    p=$(systemctl show --property Type,ActiveState,InvocationID -- "$2")
-    type=; state=unknown; id=
-    while IFS='=' read -r k v; do
-      case "$k" in Type) type=$v ;; ActiveState) state=$v ;; InvocationID) id=$v ;; esac
-    done <<STATE
-$p
-STATE
-    [ "$id" = "$last" ] || { seen=0; last=$id; }
-    case "$state" in
-    active)
-      case "$type" in simple | exec | forking | idle) [ "$seen" -lt 5 ] || return 0 ;; *) return 0 ;; esac
-      seen=$((seen + 1)) ;;
-    failed | inactive) unit_failed "$2" "is not running after $1" ;;
-    esac
-    [ "$(date +%s)" -lt "$deadline" ] || unit_failed "$2" "was not active within $3 s"
-    sleep 0.2
-  done
-}`;
+const FUNCTIONS = fill(unitFunctions.trimEnd(), { JOURNAL_LINES, SEARCHED_LINES });

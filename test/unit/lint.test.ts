@@ -92,6 +92,10 @@ const PLANTED: readonly Planted[] = [
     bad: 'export const y = { forceDelete: null };',
     good: 'export const y = { confirmResize: null };',
   }),
+  planted('house(programs)', 'components/embeds.ts', {
+    bad: `export const y = (a: string): string => \`${lines(8, 'echo ${a}')}${lines(7, 'sync')}\`;`,
+    good: `export const y = (a: string): string => \`${lines(14, 'echo ${a}')}${lines(7, '${a}')}\`;`,
+  }),
   planted('eslint(max-lines)', 'model/long.ts', {
     bad: `export const y = 1;\n${lines(400, '// text')}`,
     good: `export const y = 1;\n${lines(390, '// text')}`,

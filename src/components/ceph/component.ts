@@ -2,6 +2,8 @@
 // access to its pools only. Made on a monitor host once OSDs serve. The daemons are the components ceph-mon and
 // ceph-osd, the files of clients ceph-client.
 // Manual: https://docs.ceph.com/en/reef/rbd/rbd-openstack/
+import healthProgram from '#programs/ceph/health.py';
+import { fill } from '../../lib/fill.ts';
 import { MENDS_ITSELF, component } from '../../model/component.ts';
 import { CEPH_CLIENTS, capabilitiesFor } from '../../model/ceph.ts';
 import type { ClusterContext } from '../../model/component.ts';
@@ -45,18 +47,4 @@ function poolsAndUsers(ctx: ClusterContext): readonly Resource[] {
  * groups alone: without a manager they are those of an earlier time.
  * Through librados, because the `ceph` command needs three times the CPU time and times out on a busy host.
  */
-const HEALTH = `import json, rados, sys
-SERIOUS = ("MON_DOWN", "MGR_DOWN", "OSD_DOWN", "OSD_HOST_DOWN", "OSD_FULL", "OSD_NEARFULL", "POOL_FULL",
-           "PG_AVAILABILITY", "PG_DEGRADED", "PG_DAMAGED", "OSD_SCRUB_ERRORS", "SLOW_OPS")
-try:
-    with rados.Rados(conffile="", conf={"client_mount_timeout": "15", "rados_mon_op_timeout": "15", "log_to_stderr": "false", "err_to_stderr": "false"}) as ceph:
-        code, answer, reason = ceph.mon_command('{"prefix": "health", "format": "json"}', b"")
-except rados.Error as error:
-    code, reason = 1, error
-if code != 0:
-    sys.exit(f"cannot query the monitors: {reason or code}")
-checks = json.loads(answer).get("checks", {})
-bad = [f"{code}: {checks[code]['summary']['message']}" for code in SERIOUS if code in checks]
-print("; ".join(bad) or "no serious warning")
-# Nobody is away and all is served: copies are being made.
-sys.exit(0 if not bad else ${MENDS_ITSELF} if [code for code in SERIOUS if code in checks] == ["PG_DEGRADED"] else 1)`;
+const HEALTH = fill(healthProgram.trimEnd(), { MENDS_ITSELF });

@@ -1,7 +1,9 @@
 // A Ceph that was there before: its own ceph.conf on every client, and the proof that it lets them in. A client takes the
 // first keyring that it may read.
 // Manuals: https://docs.ceph.com/en/reef/rados/configuration/ceph-conf/, /rados/api/python/, /rados/operations/user-management/
+import program from '#programs/ceph/existing.py';
 import type { ConfigTree } from '../../formats/config-tree.ts';
+import { fill } from '../../lib/fill.ts';
 import { CEPH_STATES, accessOf, cephUser, poolName } from '../../model/ceph.ts';
 import type { CephAnswer, CephClient } from '../../model/ceph.ts';
 import type { Cluster } from '../../model/cluster.ts';
@@ -49,40 +51,7 @@ export function askedClients(cluster: Cluster, clients: readonly CephClient[]): 
  * Prints a line for every user and every pool: `glance: opens`, `glance: ready images`. Only reads. `monitors` are asked in
  * place of those of the file: beside one that is away Ceph does not tell a wrong key from silence.
  */
-const PROGRAM = `import json, os, rados, sys
-asked = json.load(sys.stdin)
-if "conf" in asked:
-    memory = os.memfd_create("ceph.conf")
-    os.write(memory, asked["conf"].encode())
-    file = f"/proc/self/fd/{memory}"
-else:
-    file = "${CONF}"
-options = {"client_mount_timeout": "8", "rados_mon_op_timeout": "8", "rados_osd_op_timeout": "8", "log_to_stderr": "false"}
-if asked.get("monitors"):
-    options["mon_host"] = asked["monitors"]
-def state_of(ceph, pool):
-    with ceph.open_ioctx(pool) as images:
-        try:
-            images.stat("rbd_directory")
-        except rados.ObjectNotFound:
-            pass
-        except rados.Error as error:
-            return ("closed " if error.errno in (1, 13) else "silent ") + pool
-    return "ready " + pool
-for client in asked["clients"]:
-    own = {**options, "key": client["key"]} if "key" in client else options
-    try:
-        with rados.Rados(rados_id=client["user"], conffile=file, conf=own) as ceph:
-            print(client["user"] + ": opens", flush=True)
-            there = ceph.list_pools()
-            for pool in client["pools"]:
-                state = state_of(ceph, pool) if pool in there else "missing " + pool
-                print(client["user"] + ": " + state, flush=True)
-    except rados.Error as error:
-        refused = getattr(error, "errno", 0) in (1, 13, 22)
-        print(client["user"] + ": " + ("refused" if refused else "silent"), flush=True)
-        if not refused:
-            break`;
+const PROGRAM = fill(program.trimEnd(), { CONF });
 
 export interface CephQuestion {
   readonly clients: readonly AskedClient[];

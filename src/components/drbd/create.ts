@@ -3,6 +3,8 @@
 // Once Pacemaker knows the mirror nothing of this is done again. Each step looks at what is there, so a run that was killed
 // goes on. A server that takes the place of a lost one has an empty disk too, and gets the data of the other.
 // Manual: drbdadm-8.4(8); wipefs(8); blkdiscard(8); mke2fs(8)
+import program from '#programs/drbd/create.sh';
+import { fill } from '../../lib/fill.ts';
 import { sha256Hex } from '../../lib/hash.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
@@ -52,25 +54,6 @@ export function created(): Resource {
     name: 'mirror-created',
     unless: `[ -e ${FILLED} ] || ${TOLD}`,
     timeout: CONNECT_SECONDS + 600,
-    script: `deadline=$(($(date +%s) + ${CONNECT_SECONDS}))
-until case "$(drbdadm cstate ${MIRROR})" in Connected | *Sync* | WFBitMap*) true ;; *) false ;; esac; do
-  [ "$(date +%s)" -lt "$deadline" ] || { echo "the other server does not answer to DRBD: $(drbdadm cstate ${MIRROR})" >&2; exit 1; }
-  sleep 1
-done
-case "$(drbdadm dstate ${MIRROR})" in
-Inconsistent/Inconsistent) drbdadm new-current-uuid --clear-bitmap ${MIRROR}/0 ;;
-esac
-drbdadm primary ${MIRROR}
-trap 'drbdadm secondary ${MIRROR}' EXIT
-# It only lists, and fails when it cannot read.
-found=$(wipefs --no-act ${MIRROR_DEVICE})
-if [ -z "$found" ]; then
-  if [ "$(drbdadm cstate ${MIRROR})" = Connected ]; then
-    timeout ${ZEROED_WITHIN} blkdiscard --zeroout --step 1G ${MIRROR_DEVICE} || drbdadm invalidate-remote ${MIRROR}
-  fi
-  mkfs.ext4 -q -O project,quota -E nodiscard,quotatype=prjquota ${MIRROR_DEVICE}
-fi
-sync
-touch ${FILLED}`,
+    script: fill(program.trimEnd(), { CONNECT_SECONDS, MIRROR, MIRROR_DEVICE, ZEROED_WITHIN, FILLED }),
   });
 }

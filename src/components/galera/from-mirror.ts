@@ -4,6 +4,8 @@
 // full copy while users are served. One rename on the mirror decides: before it the mirror counts and the copy is made anew, after
 // it the copy counts, and the new name says who has it. So it may be cut at any moment. The mirror keeps what it had.
 // Manual: https://mariadb.com/kb/en/getting-started-with-mariadb-galera-cluster/
+import program from '#programs/galera/from-mirror.sh';
+import { fill } from '../../lib/fill.ts';
 import type { Inheritance, MemberState, MemberStep } from '../../model/member-group.ts';
 import { seconds } from '../../model/seconds.ts';
 import { sh } from '../../remote/shell.ts';
@@ -89,24 +91,14 @@ export function fromMirror({ heir, namedBy, pair }: Move, form: MemberStep): Inh
 /** What was in the directory before is the package's empty database: with anything of users the engine does not come here. */
 function copyScript(heir: string): string {
   const left = sh`${`${DATABASES_LEFT}${heir}`}`;
-  return `${MIRROR_IS_HERE}
-[ ! -d ${left} ] || exit 0
-install -d -o mysql -g mysql ${DATA}
-need=$(($(du -sm ${DATABASES_ON_MIRROR} | cut -f 1) * 11 / 10))
-free=$(($(df --output=avail -BM ${DATA} | tail -n 1 | tr -dc 0-9) + $(du -sm ${DATA} | cut -f 1)))
-[ "$free" -gt "$need" ] || { echo "no room in ${DATA}: $need MiB are needed, $free are free" >&2; exit 1; }
-${keepStopped([{ unit: UNIT, stopTimeout: STOP_SECONDS }])}
-set -e
-echo begun >${COPIED}
-find ${DATA} -mindepth 1 ! -path ${COPIED} -delete
-cp -a ${DATABASES_ON_MIRROR}/. ${DATA}/
-chown -R mysql:mysql ${DATA}
-chmod 0755 ${DATA}
-echo whole >${COPIED}
-sync -f ${DATA}
-mv -T ${DATABASES_ON_MIRROR} ${left}
-sync -f ${left}
-`;
+  return fill(program, {
+    MIRROR_IS_HERE,
+    MOVED_ASIDE: left,
+    DATA,
+    DATABASES_ON_MIRROR,
+    KEEP_STOPPED: keepStopped([{ unit: UNIT, stopTimeout: STOP_SECONDS }]),
+    COPIED,
+  });
 }
 
 function isWhole(heir: string): string {

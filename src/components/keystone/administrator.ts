@@ -2,6 +2,7 @@
 // an account that is locked after failed log-ins, disabled, or whose password has expired it fails, each time again.
 // So Keystone itself is asked why, and told to take the password anew: that ends all four.
 // Options: https://docs.openstack.org/keystone/2025.1/admin/configuration.html#security-compliance-and-pci-dss
+import source from '#programs/keystone/administrator.py';
 import type { ClusterContext } from '../../model/component.ts';
 import { sh } from '../../remote/shell.ts';
 import { withInput } from '../../resources/script.ts';
@@ -9,35 +10,7 @@ import { ADMIN_SECRET, adminAuth } from '../oslo/admin.ts';
 import { CA_FILE } from '../oslo/sections.ts';
 
 /** Prints why the password does not fit, as the reason in a plan; with `mend` it fits afterwards. */
-const PROGRAM = String.raw`
-import os, sys
-
-import keystone.conf
-from keystone import exception
-from keystone.common import provider_api, sql
-from keystone.server import backends
-
-CAUSES = {
-    AssertionError: "Keystone has another password of admin",
-    exception.AccountLocked: "admin is locked after failed log-ins",
-    exception.UserDisabled: "admin is disabled in Keystone",
-    exception.PasswordExpired: "the password of admin has expired; it is prolonged, and 'hastack rotate --password' gives another",
-}
-
-keystone.conf.configure()
-sql.initialize()
-keystone.conf.CONF([], project="keystone")
-backends.load_backends()
-identity = provider_api.ProviderAPIs.identity_api
-password = os.environ["OS_BOOTSTRAP_PASSWORD"]
-user = identity.get_user_by_name("admin", keystone.conf.CONF.identity.default_domain_id)
-try:
-    identity.driver.authenticate(user["id"], password)
-except tuple(CAUSES) as error:
-    print(CAUSES[type(error)])
-    if sys.argv[1] == "mend":
-        identity.update_user(user["id"], {"enabled": True, "password": password})
-`;
+const PROGRAM = source;
 
 /** For `unless` of a run: fails, and says why, when Keystone runs and refuses the administrator. */
 export function letsAdministratorIn(ctx: ClusterContext): string {

@@ -4,6 +4,8 @@
 // Seen after every start under load. Source: keystone.common.rbac_enforcer.enforcer, cinder.policy (2025.1)
 //
 // And they do not work for clients that have gone: docs/design/0030-no-more-requests-than-threads.md. Manual: tcp(7), TCP_INFO
+import template from '#programs/oslo/wsgi-program.py';
+import { fill } from '../../lib/fill.ts';
 import type { Resource } from '../../model/resource.ts';
 import { file } from '../../resources/file.ts';
 
@@ -18,27 +20,7 @@ export interface WsgiProgram {
 export function wsgiProgram({ path, imports, application, readRules }: WsgiProgram, unit: string): Resource {
   return file({
     path,
-    content: `# Written by hastack; local changes are overwritten.
-import socket
-
-import uwsgi
-${imports.join('\n')}
-
-ESTABLISHED = 1
-
-service = ${application}
-# Before the first request: others at the same time would be refused.
-${readRules}
-
-
-def application(environ, start_response):
-    with socket.fromfd(uwsgi.connection_fd(), socket.AF_INET, socket.SOCK_STREAM) as connection:
-        state = connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, 1)[0]
-    if state == ESTABLISHED:
-        return service(environ, start_response)
-    start_response("499 Client Closed Request", [("Content-Length", "0")])
-    return []
-`,
+    content: fill(template, { IMPORTS: imports.join('\n'), APPLICATION: application, READ_RULES: readRules }),
     notifies: [unit],
   });
 }

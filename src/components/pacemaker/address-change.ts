@@ -3,6 +3,7 @@
 // must have quorum by themselves.
 // A stopped Pacemaker is not enough: apply starts it again.
 // Manual: cmap_keys(7), nodelist.node and runtime.members
+import program from '#programs/pacemaker/address-change.awk';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { usesSelfFencing } from '../../model/self-fencing.ts';
@@ -11,25 +12,7 @@ import { guard } from '../../resources/delegated.ts';
 import { SBD_MEMBER } from './self-fencing.ts';
 
 /** Reads lines `KEY (TYPE) = VALUE`. `wanted`: the spec's members, each a name and an address. */
-const JUDGE = `{ cmap[$1] = $4 }
-END {
-  members = split(wanted, words, " ") / 2
-  for (i = 1; i <= members; i++) address[words[2 * i - 1]] = words[2 * i]
-  for (known = 0; ("nodelist.node." known ".name") in cmap; known++) {
-    node = "nodelist.node." known
-    name = cmap[node ".name"]
-    if (!(name in address)) continue
-    if (cmap[node ".ring0_addr"] != address[name]) {
-      moved = moved (moved == "" ? "" : ", ") name
-      if (name == self) moves = 1
-    } else if (cmap["runtime.members." cmap[node ".nodeid"] ".status"] == "joined") votes++
-  }
-  if (moves) print "Corosync on " self " would move to " address[self] ", and controllers that lose each other reset"
-  else if (moved != "" && (2 * votes <= known || 2 * votes <= members))
-    print "Corosync would move to another address on " moved ", so " self " would lose quorum and reset"
-  else if (members > known && 2 * votes <= members)
-    print "the running controllers are no majority of " members " and would reset: add fewer at a time, with all present ones up"
-}`;
+const JUDGE = program.trimEnd();
 
 export function addressesStay(ctx: HostContext): Resource {
   const wanted = ctx.members('pacemaker').flatMap(({ name }) => [name, ctx.addressOf(name, 'internal')]);

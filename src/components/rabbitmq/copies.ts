@@ -4,6 +4,8 @@
 // A new member gets no copy by itself, neither of quorum queues nor of streams. Of a stream every member needs one: clients
 // that speak AMQP 0.9.1, as OpenStack's services do, can read it only from the member that they are connected to.
 // Manual: https://www.rabbitmq.com/docs/4.0/quorum-queues#replica-management, /streams#replica-management
+import program from '#programs/rabbitmq/copies.py';
+import { fill } from '../../lib/fill.ts';
 import { sh } from '../../remote/shell.ts';
 import { askApi } from './api.ts';
 import { nodeName } from './config.ts';
@@ -27,24 +29,7 @@ export function queueCopies(members: number): number {
  * Python. One without a leader cannot be given a copy. How many there should be is what this member declares queues with,
  * unless the declaration said otherwise. Sources: rabbit_quorum_queue, quorum_cluster_size; rabbit_stream_queue, initial_cluster_size.
  */
-const JUDGE = `import json, re, sys, time
-try:
-    copies = int(re.search(r"quorum_cluster_size,\\s*(\\d+)", open("${ADVANCED_CONFIG}").read())[1])
-except (OSError, TypeError):
-    copies = 3
-try:
-    queues = [queue for queue in json.load(sys.stdin) if queue.get("type") in ("quorum", "stream")]
-except ValueError:
-    sys.exit("RabbitMQ does not say which queues it has")
-stuck = [queue for queue in queues if queue.get("state") in ("minority", "down")]
-def lacking(node):
-    return [queue for queue in queues if queue not in stuck and node not in queue["members"] and len(queue["members"]) < wanted(queue)]
-def wanted(queue):
-    arguments = queue.get("arguments") or {}
-    if queue["type"] == "stream":
-        return arguments.get("x-initial-cluster-size", float("inf"))
-    return arguments.get("x-quorum-initial-group-size", copies)
-`;
+const JUDGE = fill(program, { ADVANCED_CONFIG });
 
 /** For `recover`; the words after it are the running members. Lines: `stuck nova/conductor`, `missing rabbit@ctl3 12`. */
 export const TELL_COPIES = `${QUEUES} | ${sh`python3 -c ${`${JUDGE}

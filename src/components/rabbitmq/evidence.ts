@@ -3,6 +3,8 @@
 // After a freeze every sign is green while Mnesia is split (measured): only what Mnesia itself runs on tells it, and
 // only when all members are compared. A member that does not serve is asked for its files: which members it knew, and
 // which of them still ran when it went down. Source of the files: rabbit_node_monitor.
+import program from '#programs/rabbitmq/evidence.sh';
+import { fill } from '../../lib/fill.ts';
 import { sh } from '../../remote/shell.ts';
 import { UNIT_STATE } from '../../resources/unit-scripts.ts';
 import { nodeName } from './config.ts';
@@ -45,26 +47,13 @@ export const FORGOT = 'hastack-forgot';
 export function readEvidence(host: string): { readonly text: string; readonly timeout: number } {
   return {
     timeout: 60,
-    text: `${UNIT_STATE}
-${sh`data=${`/var/lib/rabbitmq/mnesia/${nodeName(host)}`}`}
-state=$(unit_state rabbitmq-server.service)
-printf 'unit %s\\n' "$state"
-[ -z "$(ls -A -- "$data" 2>/dev/null)" ] || echo data
-[ ! -f "$data/cluster_nodes.config" ] || printf 'known %s\\n' "$(tr -d ' \\n' <"$data/cluster_nodes.config")"
-[ ! -f "$data/nodes_running_at_shutdown" ] || printf 'survivors %s\\n' "$(tr -d ' \\n' <"$data/nodes_running_at_shutdown")"
-[ ! -f "$data/${FORGOT}" ] || printf 'forgot %s\\n' "$(tr '\\n' ' ' <"$data/${FORGOT}")"
-case "$state" in active | activating | deactivating) ;; *) exit 0 ;; esac
-printf 'runs %s\\n' "$(ps -o etimes= -p "$(systemctl show -P MainPID rabbitmq-server.service)" 2>/dev/null)"
-node=$(${sh`timeout -k 2 20 rabbitmqctl -q eval ${ASK} 2>/dev/null`} | tr -d ' \\n')
-printf 'node %s\\n' "$node"
-case "$node" in
-'{up,'*)
-  # The atoms of the second list, one word each.
-  running=$(printf '%s' "$node" | cut -d'[' -f3 | tr -d "]'" | tr , ' ')
-  ${TELL_COPIES} $running 2>/dev/null ;;
-esac
-exit 0
-`,
+    text: fill(program, {
+      UNIT_STATE,
+      SET_DATA: sh`data=${`/var/lib/rabbitmq/mnesia/${nodeName(host)}`}`,
+      FORGOT,
+      ASK_NODE: sh`timeout -k 2 20 rabbitmqctl -q eval ${ASK} 2>/dev/null`,
+      TELL_COPIES,
+    }),
   };
 }
 

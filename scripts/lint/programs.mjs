@@ -1,0 +1,28 @@
+// The lint rule house/programs: a long program is a file of its own, where editors and linters see it.
+
+/** Blank lines, and lines that hold only a `${}`, do not count. */
+export const PROGRAM_LINES = 15;
+
+/** Style sheets and the text of a spec. */
+const NOT_PROGRAMS = ['console/style/console.ts', 'spec/presets/text.ts'];
+
+/** Their programs have yet to be moved. Do not add to this list. */
+const NOT_YET_MOVED = [
+  'components/nova-compute/identity.ts',
+  'components/ovn-central/lost-chassis.ts',
+  'components/pacemaker/watchdog.ts',
+  'components/shared/open-vswitch.ts',
+  'lab/delay.ts',
+  'lab/golden-scripts.ts',
+  'lab/guest-files.ts',
+  'lab/guest-scripts.ts',
+  'lab/kernel-scripts.ts',
+  'lab/kernel-twin-scripts.ts',
+  'lab/start-script.ts',
+  'resources/virt-type.ts',
+];
+
+/** @param {string} file Path below src/. */
+export function mayEmbed(file) {
+  return NOT_PROGRAMS.includes(file) || NOT_YET_MOVED.includes(file);
+}
