@@ -50,10 +50,11 @@ def texts(live: list[Route], wanted: Links) -> Texts:
 
 
 def is_implied(route: Route, wanted: Links) -> bool:
-    """A DHCP client adds the route to its own subnet."""
+    """DHCP clients add link routes to their own subnet; networkd also to the gateway and DNS servers in it."""
     network = ip_network(route["dst"])
     own = [ip_interface(each).network for link in wanted.values() for each in link.addresses]
-    return "gateway" not in route and (network in own or network.is_link_local)
+    inside = any(network[0] in subnet and network[-1] in subnet for subnet in own)
+    return "gateway" not in route and (inside or network.is_link_local)
 
 
 def key_of(section: str) -> tuple[str, str]:

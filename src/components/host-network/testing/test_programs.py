@@ -156,6 +156,13 @@ class OnHost(unittest.TestCase):
             with self.assertRaisesRegex(Failed, "would be lost"):
                 routes.texts([route], bonded())
 
+    def test_link_routes_of_networkd_to_the_dhcp_gateway_are_no_obstacle(self) -> None:
+        to_gateway: routes.Route = {"dst": "10.1.0.1", "dev": "eno1", "protocol": "dhcp", "scope": "link"}
+        self.assertEqual(routes.texts([DEFAULT, to_gateway], bonded()), routes.texts([DEFAULT], bonded()))
+        for destination in ["10.1.1.1", "10.1.0.0/16", "2001:db8::1"]:
+            with self.subTest(destination), self.assertRaisesRegex(Failed, "would be lost"):
+                routes.texts([to_gateway | {"dst": destination}], bonded())
+
     def test_only_our_stanzas_become_comments(self) -> None:
         text = ("auto lo eno1 eno10\niface eno1 inet static\n  # a note \\\n  up a \\\n    iface\n\n"
                 "iface eno10 inet dhcp\n  mtu 9000\nallow-hotplug eno1:0\niface eno1:0 inet dhcp")
