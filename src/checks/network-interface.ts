@@ -76,6 +76,12 @@ function judge(cluster: Cluster, host: Host, { network, found, bridge }: Place):
     const write = `hosts: { ${host.name}: { interfaces: { ${network}: NAME } } }`;
     return [hit(message, `Write the right one: ${write}, or set it up on the host.`)];
   }
+  // Debian's installer leaves a second NIC down, and apply brings the ports of bridges up.
+  if (link.disabled === true && wanted === undefined && bridge !== undefined) {
+    const message = `${name} of ${host.name} (network ${network}) is administratively down, so its cable was not checked.`;
+    const remediation = `None needed: apply brings it up. To check the cable first, run ip link set ${name} up on the host.`;
+    return [{ ...hit(message, remediation), severity: 'info', impact: 'A missing cable shows only after apply.' }];
+  }
   const message = `${name} of ${host.name} (network ${network}) is down or has no link.`;
   const down = link.up
     ? []

@@ -7,6 +7,8 @@ export interface InterfaceFacts {
   readonly name: string;
   /** Switched on and the cable carries. */
   readonly up: boolean;
+  /** Administratively down: it shows no carrier, whatever its cable. */
+  readonly disabled?: true;
   readonly mtu: number;
   readonly mac: string | undefined;
   /** `10.10.1.11/24` */
@@ -41,6 +43,7 @@ export const interfaces: Gatherer<readonly InterfaceFacts[]> = {
         {
           name,
           up: flags.split(',').includes('UP') && flags.split(',').includes('LOWER_UP'),
+          ...(flags.split(',').includes('UP') ? {} : { disabled: true as const }),
           mtu: Number(mtu),
           mac: /link\/ether ([0-9a-f:]{17})/.exec(line)?.[1],
           addresses: addresses.filter((each) => each.name === name).map(({ address }) => address),
