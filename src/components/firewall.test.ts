@@ -52,12 +52,28 @@ describe('firewall', () => {
     expect(rulesetOf({}, 'cmp1')).not.toContain('dport 123');
   });
 
+  it('answers nothing on a provider bridge, and does not track tunnels', () => {
+    const gateway = rulesetOf({}, 'ctl2');
+    const [first = ''] = gateway.split('meta l4proto icmp accept');
+    expect(first).toMatch(/iifname "eno3" counter drop\s+iifname "br-ex" counter drop/);
+    expect(gateway.match(/udp dport 6081 notrack/g)).toHaveLength(2);
+    expect(ruleset).not.toMatch(/br-ex|notrack/);
+  });
+
+  it.each([
+    ['its management address', { interfaces: { management: 'br-ex', data: 'bond0', external: 'eno3' } }],
+    ['its SSH address', { sshAddress: '203.0.113.12' }],
+  ])('leaves a provider bridge open that has %s', (_what, change) => {
+    const hosts = cloudCluster().hosts.map((host) => (host.name === 'ctl2' ? Object.assign({}, host, change) : host));
+    expect(rulesetOf({ hosts }, 'ctl2').split('tcp dport 22 accept')[0]).not.toContain('drop');
+  });
+
   // The obvious value for operators is the network that the hosts are in.
   it.each([
     ['of addresses and networks', ['10.10.1.250', '192.0.2.0/28']],
     ['of the network that the hosts are in', ['10.10.1.0/24', '10.10.0.0/16', '10.10.1.250/32', '192.0.2.9']],
   ])('is a table that nft accepts, with operators %s', (_what, operators) => {
-    const table = `table inet hastack_test {\n${rulesetOf({ operators })}\n}\n`;
+    const table = `table inet hastack_test {\n${rulesetOf({ operators }, 'ctl2')}\n}\n`;
     const nft = ['/usr/sbin/nft', '--check', '--file', '-'] as const;
     // In a namespace of its own: checking needs the kernel, and not this machine's tables.
     execFileSync('unshare', ['--user', '--map-root-user', '--net', ...nft], {

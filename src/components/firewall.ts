@@ -1,10 +1,11 @@
 // Decision 11: our own nftables table from the components' ports. Ports for members are open to the cluster's
 // hosts, VIPs and operators only; ports for anyone are open on their network. Everything else that arrives on the
 // cluster's networks is dropped, and so is what non-members send to its addresses through any other interface; SSH never.
+// Provider bridges are for instances: there the host answers nothing, not even SSH.
 // Loaded with a rollback that a new SSH connection must confirm.
 // Manual: nft(8).
 import { writeNftTableBody } from '../formats/nft-ruleset.ts';
-import type { NftMatch, NftRule } from '../formats/nft-ruleset.ts';
+import type { NftChain, NftMatch, NftRule } from '../formats/nft-ruleset.ts';
 import { outermost } from '../lib/cidr.ts';
 import { CHALLENGE_PORT, acmeVips } from '../model/acme.ts';
 import { component } from '../model/component.ts';
@@ -14,9 +15,12 @@ import { configFile } from '../resources/config-file.ts';
 import { absent } from '../resources/file.ts';
 import { nftTable } from '../resources/nftables.ts';
 import { unit } from '../resources/unit.ts';
+import { closedInterfaces } from './shared/provider-networks.ts';
 import { balancedVips, portsAtVip } from './shared/vips.ts';
 
 const RULES_PATH = '/etc/hastack/nftables/inet-hastack.nft';
+/** `raw` in nft(8). */
+const BEFORE_CONNTRACK = -300;
 
 /**
  * As Debian's nftables.service. With the default dependencies it would come after sysinit.target, which on hosts with
@@ -76,6 +80,7 @@ function ruleset(ctx: HostContext): string {
         rules: [
           { match: { states: ['established', 'related'] }, verdict: 'accept' },
           { match: { inputInterface: 'lo' }, verdict: 'accept' },
+          ...providerRules(ctx),
           { match: { protocol: 'icmp' }, verdict: 'accept' },
           { match: { protocol: 'icmpv6' }, verdict: 'accept' },
           ...edgeRules(ctx),
@@ -91,8 +96,35 @@ function ruleset(ctx: HostContext): string {
           ...otherInterfaceRules(ctx),
         ],
       },
+      ...untrackedTunnels(ctx),
     ],
   });
+}
+
+/** Instances' packets are not affected: Open vSwitch forwards them without the input hook. */
+function providerRules(ctx: HostContext): readonly NftRule[] {
+  const switches = [...ctx.members('ovn-host'), ...ctx.members('neutron-ovs-agent')];
+  if (!switches.some(({ name }) => name === ctx.host.name)) return [];
+  return closedInterfaces(ctx.cluster, ctx.host).map((inputInterface) => ({
+    match: { inputInterface },
+    counter: true,
+    verdict: 'drop',
+  }));
+}
+
+/** The source port of a tunnel packet is a hash of the inner flow, so each flow would take more entries in the table. */
+function untrackedTunnels(ctx: HostContext): readonly NftChain[] {
+  const ports = ctx
+    .contributions('port')
+    .filter(({ use, protocol, hosts }) => use === 'tunnel' && protocol === 'udp' && hosts.includes(ctx.host.name))
+    .map(({ port }) => port);
+  if (ports.length === 0) return [];
+  return (['prerouting', 'output'] as const).map((hook) => ({
+    name: `untracked_${hook}`,
+    hook: { hook, priority: BEFORE_CONNTRACK },
+    policy: 'accept',
+    rules: [{ match: { protocol: 'udp', ports }, verdict: 'notrack' }],
+  }));
 }
 
 /**

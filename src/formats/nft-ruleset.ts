@@ -34,7 +34,7 @@ export interface NftChain {
 
 export interface NftRule {
   readonly match?: NftMatch;
-  readonly verdict: 'accept' | 'drop' | 'reject' | 'return' | { readonly jump: string };
+  readonly verdict: 'accept' | 'drop' | 'reject' | 'return' | 'notrack' | { readonly jump: string };
   readonly counter?: boolean;
   readonly comment?: string;
 }

@@ -4,7 +4,7 @@
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/monitoring-cloud.test.ts
 import { describe, expect, it } from 'vitest';
 import { systemClock } from '../../src/lib/system-clock.ts';
-import { CEPH_FAULTS } from './support/alert-faults.ts';
+import { CEPH_FAULTS, EXTERNAL_LINK_FAULT } from './support/alert-faults.ts';
 import type { Act } from './support/alert-faults.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
 import { costOver, panelsOf, prometheusAt } from './support/monitoring-looks.ts';
@@ -36,17 +36,20 @@ async function untilRaised(what: string, enough: (names: readonly string[]) => b
 const silence = async (): Promise<void> => untilRaised('nothing is raised', (names) => names.length === 0);
 
 describe.skipIf(TWINS === undefined)('monitoring of a whole cloud', { timeout: (QUIET_MINUTES + 15) * MINUTES }, () => {
-  it.each(CEPH_FAULTS)('raises $alerts, and takes it back', async ({ alerts, begins, ends }) => {
-    await silence();
-    try {
-      await act(begins);
-      await untilRaised(alerts.join(', '), (names) => alerts.every((name) => names.includes(name)));
-    } finally {
-      await act(ends);
-    }
-    await silence();
-    expect(await ask('ceph_health_status < 2')).not.toEqual([]);
-  });
+  it.each([...CEPH_FAULTS, EXTERNAL_LINK_FAULT])(
+    'raises $alerts, and takes it back',
+    async ({ alerts, begins, ends }) => {
+      await silence();
+      try {
+        await act(begins);
+        await untilRaised(alerts.join(', '), (names) => alerts.every((name) => names.includes(name)));
+      } finally {
+        await act(ends);
+      }
+      await silence();
+      expect(await ask('ceph_health_status < 2')).not.toEqual([]);
+    },
+  );
 
   it('has something to draw in every panel of the dashboard for Grafana', async () => {
     const panels = await panelsOf(await hastack('export', '--json', SPEC), ask);

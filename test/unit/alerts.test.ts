@@ -2,7 +2,14 @@
 // (test/real/alert-rules.test.ts), and advises commands that there are.
 import { describe, expect, it } from 'vitest';
 import { alertsOf } from '../../src/components/monitoring/alerts/all.ts';
-import { CEPH_FAULTS, MIRROR_FAULT, OWN_TESTS, PACEMAKER_ROUNDS, alertRounds } from '../real/support/alert-faults.ts';
+import {
+  CEPH_FAULTS,
+  EXTERNAL_LINK_FAULT,
+  MIRROR_FAULT,
+  OWN_TESTS,
+  PACEMAKER_ROUNDS,
+  alertRounds,
+} from '../real/support/alert-faults.ts';
 import { ALERT_CASES } from '../support/alert-cases.ts';
 import { monitoredContext } from '../support/monitored-cluster.ts';
 import { commandSurface } from '../support/surface.ts';
@@ -17,7 +24,13 @@ describe('alerts', () => {
   });
 
   it('are fired by a fault on twins, all of them', () => {
-    const faults = [...alertRounds('').flat(), ...PACEMAKER_ROUNDS.flat(), ...CEPH_FAULTS, MIRROR_FAULT];
+    const faults = [
+      ...alertRounds('').flat(),
+      ...PACEMAKER_ROUNDS.flat(),
+      ...CEPH_FAULTS,
+      EXTERNAL_LINK_FAULT,
+      MIRROR_FAULT,
+    ];
     expect([...faults.flatMap((fault) => fault.alerts), ...OWN_TESTS].toSorted()).toEqual(names.toSorted());
   });
 

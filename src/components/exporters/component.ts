@@ -20,6 +20,7 @@ const PROGRAM = '/usr/local/lib/hastack/collect';
 /** What somebody looks at, or an alert is about: the others only take time and room. */
 const COLLECTORS = [
   'bonding',
+  'conntrack',
   'cpu',
   'diskstats',
   'edac',
@@ -40,7 +41,7 @@ const COLLECTORS = [
 /** What can fill up. A share that hangs would hold up all the others. */
 const DISKS = '^(ext[234]|xfs|btrfs|zfs|overlay)$';
 /** Instances have several interfaces each, on a host with hundreds of them. */
-const OF_INSTANCES = '^(lo|tap|qvo|qvb|qbr|veth|genev|vxlan|br-int|ovs-system).*';
+export const OF_INSTANCES = '^(lo|tap|qvo|qvb|qbr|veth|genev|vxlan|br-int|ovs-system).*';
 
 export default component({
   id: 'exporters',

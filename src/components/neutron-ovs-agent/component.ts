@@ -12,6 +12,7 @@ import { hostsWithRole } from '../../model/cluster.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule } from '../../model/failure.ts';
 import { RABBIT, RPC_TIMEOUT, transportUrl } from '../oslo/messaging.ts';
+import { externalLinkHealth } from '../shared/external-links.ts';
 import { distributed, withAgents } from '../shared/networks.ts';
 import {
   AGENT_REPORT_SECONDS,
@@ -42,7 +43,7 @@ export default component({
   units: [...OVS_UNITS, `${OVS_AGENT}.service`],
   ports: [{ port: VXLAN_PORT, protocol: 'udp', use: 'tunnel', from: 'members' }],
   steps: [...openVswitchSteps(() => ({})), { on: 'each', resources: hostResources }],
-  health: (ctx) => [workerHealth(ctx, 'Open vSwitch agent', OVS_AGENT)],
+  health: (ctx) => [workerHealth(ctx, 'Open vSwitch agent', OVS_AGENT), ...externalLinkHealth(ctx)],
   departure: switchDeparture,
   failure: instanceNetwork,
 });

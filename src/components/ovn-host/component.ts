@@ -1,6 +1,6 @@
 // Open vSwitch and ovn-controller on every network and compute host. Network hosts are gateways: Neutron places every
 // router on several of them with priorities, they watch each other by BFD over the tunnels, and the next one takes
-// over when the first is silent. Manual: ovn-controller(8), ovn-architecture(7).
+// over when the first is silent or has lost its external link. Manual: ovn-controller(8), ovn-architecture(7).
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -8,11 +8,13 @@ import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import type { OvsValues } from '../../resources/ovs.ts';
 import { unit } from '../../resources/unit.ts';
+import { externalLinkHealth, isGateway } from '../shared/external-links.ts';
 import { withOvn } from '../shared/networks.ts';
 import { OVS_UNITS, datapathOf, inTheKernel, openVswitchSteps } from '../shared/open-vswitch.ts';
 import { PROBE_INTERVAL_MS, ovnRemote, tlsFiles } from '../shared/ovn.ts';
 import { bridgeMappings, providerBridges } from '../shared/provider-networks.ts';
 import { ovnHostFailure } from './failure.ts';
+import { gatewayPriority, gatewayPriorityHealth } from './gateway-priority.ts';
 import { switchDeparture } from '../shared/switch-departure.ts';
 
 const CERTIFICATE = 'ovn-controller';
@@ -33,11 +35,13 @@ export default component({
   certificates: [{ name: CERTIFICATE, owner: 'root', group: 'root', uses: ['internal'] }],
   ports: [{ port: GENEVE_PORT, protocol: 'udp', use: 'tunnel', from: 'members' }],
   steps: [...openVswitchSteps(chassisValues), { on: 'each', resources: controllerResources }],
-  health: () => [
+  health: (ctx) => [
     {
       name: 'ovn-controller is connected to the southbound database',
       script: `state=$(ovn-appctl -t ovn-controller connection-status); echo "$state"; [ "$state" = connected ]`,
     },
+    ...externalLinkHealth(ctx),
+    ...gatewayPriorityHealth(ctx),
   ],
   departure: switchDeparture,
   failure: ovnHostFailure,
@@ -45,7 +49,7 @@ export default component({
 
 function chassisValues(ctx: HostContext): OvsValues {
   const bridges = providerBridges(ctx.cluster, ctx.host);
-  const gateway = ctx.host.roles.includes('network') && bridges.length > 0;
+  const gateway = isGateway(ctx.cluster, ctx.host);
   return {
     'external_ids:ovn-remote': ovnRemote(ctx, 'sb'),
     'external_ids:ovn-remote-probe-interval': String(PROBE_INTERVAL_MS),
@@ -84,6 +88,7 @@ function controllerResources(ctx: HostContext): readonly Resource[] {
     unit('ovn-controller'),
     // Starts it at boot; a restart would stop and start it once more.
     unit('ovn-host', { onChange: 'nothing' }),
+    ...gatewayPriority(ctx, CERTIFICATE),
   ];
 }
 

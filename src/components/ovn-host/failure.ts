@@ -1,11 +1,14 @@
 // How the data path fails: gateways watch each other by BFD, and every compute host carries its own instances' packets.
+import type { Cluster, Host } from '../../model/cluster.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { hostsWithRole } from '../../model/cluster.ts';
 import { atLeast } from '../../model/failure.ts';
 import type { ComponentRule, Interruption } from '../../model/failure.ts';
+import { uplinksOf } from '../../model/host-links.ts';
 import { seconds } from '../../model/seconds.ts';
 import { hasMirror } from '../shared/mirror.ts';
 import { agentHosts, distributed, networkServiceHosts } from '../shared/networks.ts';
+import { LINK_DOWN_SECONDS } from './gateway-priority.ts';
 
 const MOVED: Interruption = {
   terms: [
@@ -16,6 +19,17 @@ const MOVED: Interruption = {
     },
   ],
   improve: 'floating addresses on the compute hosts need no gateway: services: { neutron: { dvr: true } }',
+};
+
+/** BFD notices a cut of the tunnels, gateway-priority.ts one of the external link. */
+const CUT: Interruption = {
+  terms: [
+    {
+      name: 'the gateway is missed or lowers its priority, another one takes its routers',
+      seconds: seconds(1, LINK_DOWN_SECONDS + 1, 10),
+      source: `OVN BFD interval and multiplier; hastack-ovn-gateway-priority waits ${LINK_DOWN_SECONDS} s`,
+    },
+  ],
 };
 
 /** Whichever of the two had the routers: ovn-central/lost-chassis.ts. */
@@ -29,11 +43,23 @@ const FORGOTTEN: Interruption = {
   ],
 };
 
+/** As fast as `CUT` for the external link, as slow as `FORGOTTEN` for the tunnels. */
+const CUT_OF_TWO: Interruption = {
+  terms: [
+    {
+      name: 'the gateway lowers its priority, or the database of OVN forgets it',
+      seconds: seconds(1, 26, 80),
+      source: 'hastack-ovn-gateway-priority; hastack-ovn-lost-chassis',
+    },
+  ],
+};
+
 export function ovnHostFailure({ cluster }: ClusterContext): readonly ComponentRule[] {
   const dvr = distributed(cluster);
   const gateways = agentHosts(cluster);
   const chassis = new Set([...gateways, ...hostsWithRole(cluster, 'compute').map(({ name }) => name)]);
   const isLeftAlone = hasMirror(cluster) && chassis.size <= 2;
+  const cannotReport = hostsWithRole(cluster, 'network').some((host) => losesDatabaseWithLink(cluster, host));
   return [
     {
       id: 'ovn-gateway',
@@ -41,11 +67,11 @@ export function ovnHostFailure({ cluster }: ClusterContext): readonly ComponentR
       // Not those of the API, which may be elsewhere.
       hosts: gateways.length > 0 ? gateways : networkServiceHosts(cluster),
       needs: atLeast(1),
-      uses: ['tunnel'],
-      strands: ['provider'],
+      ...(cannotReport ? { uses: ['tunnel'], strands: ['provider'] } : { uses: ['tunnel', 'provider'] }),
       // Packets flow on without the controller; only a frozen or dead host stops forwarding.
       interruption: {
         'host-power': isLeftAlone ? FORGOTTEN : MOVED,
+        'nic-cut': isLeftAlone ? CUT_OF_TWO : CUT,
         'process-killed': { terms: [] },
         'process-frozen': { terms: [] },
       },
@@ -53,7 +79,9 @@ export function ovnHostFailure({ cluster }: ClusterContext): readonly ComponentR
       capabilities: dvr ? [] : ['north-south'],
       externals: ['uplink'],
       part: 'the routers on the failed gateways',
-      improve: 'nobody notices a gateway that lost only its outside link: bond that interface over two switches',
+      improve: cannotReport
+        ? 'a gateway that loses the external and internal networks together keeps its routers: bond that interface over two switches'
+        : 'a second host with the role network, and a bond over two switches for the external interface',
     },
     // An instance of a dead host is counted where instances are.
     {
@@ -72,4 +100,12 @@ export function ovnHostFailure({ cluster }: ClusterContext): readonly ComponentR
       improve: 'a bond over two switches for the network that carries the tunnels',
     },
   ];
+}
+
+/** One interface carries the external network and the way to the northbound database, but not the tunnels that BFD watches. */
+function losesDatabaseWithLink({ uses }: Cluster, host: Host): boolean {
+  const [provider, internal, tunnel] = [uses.provider, uses.internal, uses.tunnel].map((network) =>
+    uplinksOf(host)[network ?? '']?.replace(/(?:\.\d+)+$/, ''),
+  );
+  return provider !== undefined && provider === internal && provider !== tunnel;
 }

@@ -4,6 +4,7 @@
 // `services.neutron.datapath: netdev` forwards in a process instead of the kernel, for hosts whose kernel has no
 // openvswitch module (containers). Tunnels then need their address on a bridge of the switch, so the network that
 // carries them must be for tunnels only. Manual: ovs-vswitchd.conf.db(5), Documentation/howto/userspace-tunneling.
+import conntrackProgram from '#programs/shared/ovs-conntrack.sh';
 import type { BridgePort } from '../../facts/way-in.ts';
 import { formatCidr, parseCidr } from '../../lib/cidr.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
@@ -16,7 +17,7 @@ import { ovsBridge, ovsManager, ovsSettings } from '../../resources/ovs.ts';
 import type { OvsValues } from '../../resources/ovs.ts';
 import { runOnce } from '../../resources/run.ts';
 import { unit } from '../../resources/unit.ts';
-import { providerBridges } from './provider-networks.ts';
+import { closedInterfaces, providerBridges } from './provider-networks.ts';
 
 export const SWITCH_UNIT = 'openvswitch-switch.service';
 export const OVS_UNITS = [
@@ -27,6 +28,9 @@ export const OVS_UNITS = [
 ] as const;
 
 const LINKS = '/usr/local/lib/hastack/ovs-links';
+const CONNTRACK = '/usr/local/lib/hastack/ovs-conntrack';
+/** Four times the kernel's default, so a zone's quarter holds whatever fitted into the default table. About 300 MiB when full. */
+const CONNTRACK_ENTRIES = 1_048_576;
 /** modprobe.d(5) */
 const NO_MODULE = '/etc/hastack/openvswitch-modprobe.conf';
 const TUNNEL_BRIDGE = 'br-tunnel';
@@ -62,13 +66,15 @@ function databaseResources(ctx: HostContext): readonly Resource[] {
     // come back as another chassis that claims the same tunnel address.
     file({ path: '/etc/openvswitch/system-id.conf', content: `${ctx.host.name}\n` }),
     file({ path: LINKS, content: linksScript(ctx), mode: '0755' }),
+    file({ path: CONNTRACK, content: conntrackProgram, mode: '0755' }),
+    file({ path: '/etc/udev/rules.d/90-hastack-ovs-links.rules', content: lateNicRules(ctx) }),
     configFile(ctx, {
       path: '/etc/systemd/system/ovs-vswitchd.service.d/hastack.conf',
       overrideAs: 'ovs-vswitchd.service',
       format: 'systemd',
       tree: {
         Service: {
-          ExecStartPost: `-${LINKS}`,
+          ExecStartPost: [`-${LINKS}`, `-${conntrackCommand(ctx, 'set')}`],
           // Its start script gives up where the kernel loads modules and lacks this one, though a process needs none.
           ...(datapathOf(ctx) === 'netdev' ? { Environment: `"MODPROBE_OPTIONS=--config ${NO_MODULE}"` } : {}),
         },
@@ -102,9 +108,40 @@ function bridgeResources(ctx: HostContext): readonly Resource[] {
       unless: `${LINKS} check`,
       script: LINKS,
       timeout: 60,
-      ...(datapath === 'netdev' ? { undo: undoMove(ctx) } : {}),
+      undo: [...undoIpv6(ctx), ...(datapath === 'netdev' ? [undoMove(ctx)] : []), ':'].join('\n'),
     }),
+    runOnce({ name: 'ovs-conntrack', unless: conntrackCommand(ctx, 'check'), script: conntrackCommand(ctx, 'set') }),
   ];
+}
+
+/** Not in sysctl.d: the keys exist only once Open vSwitch has loaded the module. */
+function conntrackCommand(ctx: HostContext, mode: 'set' | 'check'): string {
+  const isOverridden = 'net.netfilter.nf_conntrack_max' in (ctx.overrides('sysctl.conf')[''] ?? {});
+  return `${CONNTRACK} ${mode} ${datapathOf(ctx)} ${isOverridden ? 0 : CONNTRACK_ENTRIES}`;
+}
+
+/**
+ * A NIC whose driver loads, or which is renamed (`move`), after Open vSwitch has started. Bonds and VLANs are left to whoever
+ * creates them: a bond that is up refuses its mode. Manual: udev(7)
+ */
+function lateNicRules({ cluster, host }: HostContext): string {
+  const closed = closedInterfaces(cluster, host);
+  const rules = providerBridges(cluster, host).map(({ interface: name }) =>
+    [
+      `ACTION=="add|move", SUBSYSTEM=="net", KERNEL=="${name}", DEVPATH!="/devices/virtual/*"`,
+      ...(closed.includes(name) ? [`RUN+="${LINKS} no-ipv6 ${name}"`] : []),
+      `RUN+="/usr/bin/ip link set dev ${name} up"\n`,
+    ].join(', '),
+  );
+  return `# Written by hastack; local changes are overwritten.\n${rules.join('')}`;
+}
+
+/** For ResourceKind.undo: SSH may have used an autoconfigured address. */
+function undoIpv6({ cluster, host }: HostContext): readonly string[] {
+  return closedInterfaces(cluster, host).map((name) => {
+    const setting = `/proc/sys/net/ipv6/conf/${name}/disable_ipv6`;
+    return sh`! grep -qsx 0 ${setting} || echo ${sh`echo 0 >${setting} || :`}`;
+  });
 }
 
 /** Interfaces that bridges of this host take. */
@@ -131,6 +168,7 @@ function undoMove(ctx: HostContext): string {
 function linksScript(ctx: HostContext): string {
   const bridges = providerBridges(ctx.cluster, ctx.host);
   const links = bridges.flatMap((each) => [each.interface, each.bridge]);
+  const closed = closedInterfaces(ctx.cluster, ctx.host).map((name) => sh`no_ipv6 ${name}`);
   const tunnel = datapathOf(ctx) === 'netdev' ? [ctx.interfaceOf('tunnel'), TUNNEL_BRIDGE] : [];
   return `#!/bin/sh
 # Links of Open vSwitch's bridges, after every start of it. Written by hastack; local changes are overwritten.
@@ -139,6 +177,14 @@ up() {
   ip -o link show dev "$1" up 2>/dev/null | grep -q . && return 0
   [ "$mode" = check ] && { rc=1; return 0; }
   ip link set dev "$1" up || rc=1
+}
+# Otherwise the host has a link-local address on the provider network and follows its router advertisements.
+# An interface with a static address is the operator's.
+no_ipv6() {
+  setting=/proc/sys/net/ipv6/conf/$1/disable_ipv6
+  [ -w "$setting" ] && [ "$(cat "$setting")" = 0 ] || return 0
+  ip -6 -o address show dev "$1" scope global permanent | grep -q . && return 0
+  [ "$mode" != check ] && echo 1 >"$setting" || rc=1
 }
 # The address goes from the interface to the bridge.
 move() {
@@ -149,9 +195,10 @@ move() {
   ip address del "$3" dev "$1" 2>/dev/null
 }
 mode=\${1:-set}
+[ "$mode" = no-ipv6 ] && { no_ipv6 "$2"; exit "$rc"; }
 # At its very first start there is no bridge yet.
 [ "$mode" = set ] && bridges=$(ovs-vsctl --timeout=10 list-br) && [ -z "$bridges" ] && exit 0
-${[...links, ...tunnel].map((name) => sh`up ${name}`).join('\n')}
+${[...closed, ...[...links, ...tunnel].map((name) => sh`up ${name}`)].join('\n')}
 ${tunnel.length === 0 ? '' : `${sh`move ${tunnel} ${tunnelAddress(ctx)}`}\n${tunnelRoutes(ctx)}`}exit "$rc"
 `;
 }

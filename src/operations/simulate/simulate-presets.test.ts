@@ -46,8 +46,7 @@ describe('three-controllers: public VIP on ctl1, internal on ctl2, writes on ctl
       'host/ctl1 + host/ctl2 → identity down, east-west ok',
       'host/cmp1 → identity ok, instances 60, instance-survival part, east-west ok',
       'nic/cmp1/data → north-south part, east-west part, instance-survival ok',
-      // No gateway notices that it lost only the way out.
-      'nic/ctl1/external → north-south part, identity ok',
+      'nic/ctl1/external → north-south 3, identity ok',
       'network/data → identity down, disk-io down, east-west down',
       'external/uplink → north-south down, identity ok, east-west ok',
       // The machine hastack runs on.
@@ -136,7 +135,7 @@ describe('split-plane: members on ctl1, ctl2 and net1, VIPs on net1 (public) and
     'host/net1 + host/net2 + host/net3 → identity down, north-south down',
     'process/net1/galera → identity 2.55',
     'nic/net1/data → identity 2.55',
-    'nic/net1/external → north-south part, identity ok',
+    'nic/net1/external → north-south 3, identity ok',
     'rack/r1 → identity 1.3',
     'power/a → identity down',
     'power/b → identity 1.3',

@@ -32,6 +32,16 @@ const UNLOCK = `mariadb -N -e "SELECT CONCAT('KILL ', id, ';') FROM information_
 const ROWS =
   'CREATE DATABASE IF NOT EXISTS fault; CREATE TABLE IF NOT EXISTS fault.rows (id INT AUTO_INCREMENT PRIMARY KEY)';
 
+/** Keeps 90 % of the twin's connection tracking table in use, with UDP flows on its loopback interface. */
+const MANY_CONNECTIONS = `python3 -c "
+import socket, time
+flows = int(open(\\"/proc/sys/net/netfilter/nf_conntrack_max\\").read()) * 9 // 10
+sender = socket.socket(type=socket.SOCK_DGRAM)
+while True:
+    for flow in range(flows):
+        sender.sendto(bytes(1), (socket.inet_ntoa((0x7F100000 + flow).to_bytes(4)), 9))
+    time.sleep(10)"`;
+
 /** `address`: the public VIP. */
 export function alertRounds(address: string): readonly (readonly AlertFault[])[] {
   const logIn = `curl -sk -m 60 -o /dev/null -H "Content-Type: application/json" -d "{\\"auth\\":{\\"identity\\":{\\"methods\\":[\\"password\\"],\\"password\\":{\\"user\\":{\\"name\\":\\"nobody\\",\\"domain\\":{\\"id\\":\\"default\\"},\\"password\\":\\"x\\"}}}}}" https://${address}:5000/v3/auth/tokens`;
@@ -57,6 +67,11 @@ export function alertRounds(address: string): readonly (readonly AlertFault[])[]
         alerts: ['DiskNearlyFull'],
         begins: on(['ctl2'], SMALL_FULL_DISK),
         ends: on(['ctl2'], 'umount /mnt /run/fault'),
+      },
+      {
+        alerts: ['ConnectionTableNearlyFull'],
+        begins: on(['ctl2'], meanwhile('conntrack', MANY_CONNECTIONS)),
+        ends: on(['ctl2'], noMore('conntrack')),
       },
       {
         alerts: ['AddressTwice'],
@@ -213,6 +228,13 @@ export const CEPH_FAULTS: readonly AlertFault[] = [
   ceph(['StorageRefuses'], 'full', 0.95),
   unit(['StorageWithoutMajority'], ['ctl2', 'ctl3'], 'ceph-mon@$(hostname -s)'),
 ];
+
+/** Where the controllers are network hosts. */
+export const EXTERNAL_LINK_FAULT: AlertFault = {
+  alerts: ['ExternalLinkDown'],
+  begins: [{ lab: ['cut', 'ctl3', 'external'] }],
+  ends: [{ lab: ['heal'] }],
+};
 
 /** Of two servers. Whether srv2 is the primary or not, it goes on without its disk. */
 export const MIRROR_FAULT: AlertFault = {

@@ -159,7 +159,7 @@ describe('VLANs on one bond', () => {
 
   it('leave a network on another link alone', async () => {
     const { cells } = await simulated('bond-vlans', ['bond0.40', 'bond1.40']);
-    expect(cells('nic/srv1/external', 'identity', 'north-south', 'instance-survival')).toBe('·, 33 % down, ·');
+    expect(cells('nic/srv1/external', 'identity', 'north-south', 'instance-survival')).toBe('·, 3 s, ·');
   });
 
   it('break a promise, which apply only warns about', async () => {

@@ -1,11 +1,15 @@
 // Hosts: silent, full, with another time, with a bad network.
+import { hostsWithRole } from '../../../model/cluster.ts';
 import type { ClusterContext } from '../../../model/component.ts';
+import { uplinkOf } from '../../../model/host-links.ts';
+import { OF_INSTANCES } from '../../exporters/component.ts';
+import { providerBridges } from '../../shared/provider-networks.ts';
 import type { Alert, Alerts } from './alert.ts';
 
 /** Seconds by which the clock of each host is ahead of the Prometheus that asks. */
 const AHEAD = '(node_time_seconds - timestamp(node_time_seconds))';
 
-export const hosts: Alerts = (ctx) => [...ALWAYS, cables(ctx)];
+export const hosts: Alerts = (ctx) => [...ALWAYS, cables(ctx), ...externalLinks(ctx)];
 
 const ALWAYS: readonly Alert[] = [
   {
@@ -52,6 +56,17 @@ const ALWAYS: readonly Alert[] = [
     firedBy: 'lab loss ctl2 data 20',
   },
   {
+    name: 'ConnectionTableNearlyFull',
+    severity: 'critical',
+    expr: 'node_nf_conntrack_entries / node_nf_conntrack_entries_limit > 0.8',
+    lasts: '30s',
+    summary: 'the connection tracking table of {{ $labels.host }} is {{ $value | humanizePercentage }} full',
+    users: 'No impact yet. When it is full, this host and its instances drop new connections.',
+    remedy:
+      'On a network or compute host, hastack ssh {{ $labels.host }} -- ovs-appctl dpctl/dump-conntrack lists the connections. For a larger table, set net.netfilter.nf_conntrack_max under config: sysctl.conf.',
+    firedBy: 'lab shell ctl2 -- send UDP to many loopback addresses',
+  },
+  {
     name: 'ServiceStopped',
     severity: 'warning',
     expr: 'hastack_unit_active == 0',
@@ -77,4 +92,32 @@ function cables({ cluster }: ClusterContext): Alert {
     remedy: 'Look at the cable and the port of the switch. hastack status shows the remaining redundancy.',
     firedBy: 'lab cut ctl3 management',
   };
+}
+
+/** `unless`, because an interface that is missing or administratively down has no carrier series. */
+function externalLinks({ cluster }: ClusterContext): readonly Alert[] {
+  if (!('neutron' in cluster.services)) return [];
+  const links = hostsWithRole(cluster, 'network', 'compute')
+    .flatMap((host) =>
+      providerBridges(cluster, host).map((each) => ({ host: host.name, device: uplinkOf(host, each.interface) })),
+    )
+    .filter(({ device }) => !new RegExp(OF_INSTANCES).test(device));
+  if (links.length === 0) return [];
+  const expected = [...new Set(links.map(({ device }) => device))].toSorted().map((device) => {
+    const names = links.filter((link) => link.device === device).map(({ host }) => host);
+    return `label_replace(up{job="node",host=~"${names.toSorted().join('|')}"} == 1, "device", "${device}", "", "")`;
+  });
+  return [
+    {
+      name: 'ExternalLinkDown',
+      severity: 'critical',
+      expr: `(${expected.join(' or ')}) unless on (host, device) node_network_carrier == 1`,
+      lasts: '15s',
+      summary: 'the external interface {{ $labels.device }} of {{ $labels.host }} has no link',
+      users:
+        'Its routers move to another network host, if one has a link. Distributed floating IPs and provider network ports on this host are unreachable.',
+      remedy: 'Check the cable and the switch port. hastack status shows the links of the other hosts.',
+      firedBy: 'lab cut ctl3 external',
+    },
+  ];
 }

@@ -45,6 +45,16 @@ groups:
           users: Everything is slower, and some requests fail.
           remedy: hastack check --hosts checks its links. Usual causes are a cable, a switch port or a duplex mismatch.
           fired_by: lab loss ctl2 data 20
+      - alert: ConnectionTableNearlyFull
+        expr: node_nf_conntrack_entries / node_nf_conntrack_entries_limit > 0.8
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: the connection tracking table of {{ $labels.host }} is {{ $value | humanizePercentage }} full
+          users: No impact yet. When it is full, this host and its instances drop new connections.
+          remedy: "On a network or compute host, hastack ssh {{ $labels.host }} -- ovs-appctl dpctl/dump-conntrack lists the connections. For a larger table, set net.netfilter.nf_conntrack_max under config: sysctl.conf."
+          fired_by: lab shell ctl2 -- send UDP to many loopback addresses
       - alert: ServiceStopped
         expr: hastack_unit_active == 0
         for: 1m
