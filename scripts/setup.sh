@@ -1,19 +1,30 @@
 #!/bin/sh
-# Installs by apt, by name, what the lab and the tests need and this Debian machine has not. Says what and why.
-# Asks apt for fresh lists once, only when something is missing. Starts no service and leaves none enabled.
-# --full adds what only `npm run test:full` needs.
+# Installs the Debian packages that this machine lacks, and says why. Starts no service and leaves none enabled.
+# Each level includes those before it:
+#   --demo    a rehearsal of examples/three-controllers.yaml
+#   (none)    the lab for any spec, and the archives that audit and doctor read
+#   --tests   `npm run check` and `npm test`
+#   --full    `npm run test:full`
 # As root, or through sudo. Without apt (another system) it says what is missing and exits 1.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 export PATH DEBIAN_FRONTEND=noninteractive
 
+case $* in
+  --demo) wanted='demo' ;;
+  '') wanted='demo lab' ;;
+  --tests) wanted='demo lab tests' ;;
+  --full) wanted='demo lab tests full' ;;
+  *) echo "set-up: unknown option $*; use --demo, --tests, --full or none" >&2; exit 2 ;;
+esac
+
 missing=
 policy=/usr/sbin/policy-rc.d
 policy_is_ours=
-apt_log=$(mktemp)
 
-# need PACKAGE PROGRAM-OR-FILE REASON
+# need PACKAGE PROGRAM-OR-FILE REASON, at the current level
 need() {
+  case $wanted in *"$level"*) ;; *) return 0 ;; esac
   case $2 in
     /*) [ ! -e "$2" ] || return 0 ;;
     *) ! command -v "$2" >/dev/null 2>&1 || return 0 ;;
@@ -48,10 +59,9 @@ keep_services_down() {
 }
 
 echo 'set-up: packages this machine has not'
+level=demo
 need systemd-container systemd-nspawn 'twin hosts'
 need lxcfs lxcfs 'twins see their own memory limit'
-need python3-seccomp /usr/share/doc/python3-seccomp 'the watchdog of twins'
-need procps pkill 'the watchdog of twins'
 need mmdebstrap mmdebstrap 'the image twins are made of'
 need debian-archive-keyring /usr/share/keyrings/debian-archive-keyring.gpg 'checks what the image is made of'
 need nftables nft 'the networks of the lab'
@@ -59,10 +69,21 @@ need iproute2 ip 'the networks of the lab'
 need openssh-client ssh 'how hosts are reached'
 need util-linux nsenter 'entering the lab'
 need mount losetup 'disks of twins'
-need iputils-ping ping 'drills ping instances'
 need e2fsprogs mkfs.ext4 'disks of twins'
-need ipmitool ipmitool 'boards without Redfish'
 need apt-cacher-ng apt-cacher-ng 'keeps packages, so that twins fetch each one once'
+need ca-certificates /etc/ssl/certs/ca-certificates.crt 'package sources over https'
+
+level=lab
+need python3-seccomp /usr/share/doc/python3-seccomp 'the watchdog of twins'
+need procps pkill 'the watchdog of twins'
+need iputils-ping ping 'drills ping instances'
+need ipmitool ipmitool 'boards without Redfish'
+need xz-utils xz 'audit and doctor: reports of sos'
+need zstd zstd 'audit and doctor: archives'
+need bzip2 bzip2 'audit and doctor: archives'
+
+level=tests
+need git git 'tests: earlier releases are built from history'
 need openssh-server /usr/sbin/sshd 'tests: the way to hosts'
 need openssl openssl 'tests: certificates are checked with it'
 need socat socat 'tests: health checks'
@@ -88,22 +109,17 @@ need python3-aiosmtpd /usr/lib/python3/dist-packages/aiosmtpd 'tests: alerts arr
 need prometheus promtool 'tests: alert rules are tried with it'
 need prometheus-alertmanager prometheus-alertmanager 'tests: who is told during maintenance'
 need openipmi ipmi_sim 'tests: a board that speaks IPMI'
-need xz-utils xz 'audit and doctor: reports of sos'
-need zstd zstd 'audit and doctor: archives'
-need bzip2 bzip2 'audit and doctor: archives'
 need zip zip 'tests of archives'
 need systemd-journal-remote /lib/systemd/systemd-journal-remote 'tests: makes journals for the doctor'
-need ca-certificates /etc/ssl/certs/ca-certificates.crt 'package sources over https'
-if [ "${1:-}" = --full ]; then
-  need virt-v2v virt-v2v 'tests: importing a VMware guest'
-  need nbdkit nbdkit 'tests: virt-v2v runs it'
-  need libnbd-bin nbdcopy 'tests: virt-v2v runs it'
-  ls /boot/vmlinuz-* >/dev/null 2>&1 || need linux-image-amd64 /boot/vmlinuz 'tests: virt-v2v boots it in QEMU'
-fi
+
+level=full
+need virt-v2v virt-v2v 'tests: importing a VMware guest'
+need nbdkit nbdkit 'tests: virt-v2v runs it'
+need libnbd-bin nbdcopy 'tests: virt-v2v runs it'
+ls /boot/vmlinuz-* >/dev/null 2>&1 || need linux-image-amd64 /boot/vmlinuz 'tests: virt-v2v boots it in QEMU'
 
 if [ -z "$missing" ]; then
   echo '  none'
-  rm -f "$apt_log"
   exit 0
 fi
 if ! command -v apt-get >/dev/null 2>&1; then
@@ -114,6 +130,7 @@ if [ "$(id -u)" -ne 0 ] && ! sudo -n true 2>/dev/null; then
   echo "set-up: needs root; run: sudo apt-get install --no-install-recommends$missing" >&2
   exit 1
 fi
+apt_log=$(mktemp)
 trap cleanup EXIT
 trap 'exit 130' INT TERM HUP
 keep_services_down
