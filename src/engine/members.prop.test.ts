@@ -57,6 +57,8 @@ function make(model: Model[], move: Move): { readonly running: number } {
 
 const shape = (kind: GroupShape['kind']): GroupShape => ({ id: 'g', kind });
 const limit = 40;
+/** Few random groups form or restart: the properties below take many cases, and count those that reached their assertions. */
+const MANY = { numRuns: 5000 };
 
 test.each(['quorum', 'stateless'] as const)('%s: the moves end, and a second run has none', (kind) => {
   fc.assert(
@@ -79,6 +81,7 @@ test.each(['quorum', 'stateless'] as const)('%s: the moves end, and a second run
 });
 
 test('quorum: no move takes a group below its majority, none acts on two members', () => {
+  let restarts = 0;
   fc.assert(
     fc.property(models, (model) => {
       const majority = Math.floor(model.length / 2) + 1;
@@ -90,31 +93,49 @@ test('quorum: no move takes a group below its majority, none acts on two members
         if (move.kind === 'restart') {
           expect(before).toBe(model.length);
           // Two members cannot restart in any order that keeps a majority; one has nobody to keep it.
-          if (model.length > 2) expect(running).toBeGreaterThanOrEqual(majority);
+          if (model.length > 2) {
+            expect(running).toBeGreaterThanOrEqual(majority);
+            restarts++;
+          }
         } else expect(running).toBe(before);
         move = nextMove(shape('quorum'), model.map(view));
       }
     }),
+    MANY,
   );
+  expect(restarts).toBeGreaterThan(20);
 });
 
 test('quorum: formed only when all were read and none holds data that counts', () => {
+  const sizes: number[] = [];
   fc.assert(
     fc.property(models, (model) => {
       if (nextMove(shape('quorum'), model.map(view)).kind !== 'form') return;
+      sizes.push(model.length);
       expect(model.every(({ reachable, running }) => reachable && !running)).toBe(true);
       expect(model.every(({ trace }) => !trace) || model.every(({ forming }) => forming)).toBe(true);
     }),
+    MANY,
   );
+  expect(sizes.filter((size) => size > 1).length).toBeGreaterThan(10);
 });
 
 test('stateless: a restart leaves another one serving', () => {
+  let restarts = 0;
   fc.assert(
     fc.property(models, (model) => {
-      const move = nextMove(shape('stateless'), model.map(view));
-      if (move.kind !== 'restart') return;
-      const others = model.filter(({ host, reachable, running }) => host !== move.host && reachable && running);
-      expect(model.length === 1 || others.length > 0).toBe(true);
+      let move = nextMove(shape('stateless'), model.map(view));
+      while (move.kind !== 'done' && move.kind !== 'refuse') {
+        if (move.kind === 'restart' && model.length > 1) {
+          const restarted = move.host;
+          expect(model.some(({ host, reachable, running }) => host !== restarted && reachable && running)).toBe(true);
+          restarts++;
+        }
+        make(model, move);
+        move = nextMove(shape('stateless'), model.map(view));
+      }
     }),
+    MANY,
   );
+  expect(restarts).toBeGreaterThan(20);
 });

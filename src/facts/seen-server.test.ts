@@ -63,6 +63,14 @@ describe('servers that are there', () => {
     const seen = parseSeenServer(stdout, '192.0.2.1');
     expect(seen.name).not.toBe('');
     expect(seen.memoryGiB).toBeGreaterThan(0);
-    expect(seen.emptyDisks).toBeGreaterThanOrEqual(0);
+    expect(stdout).toMatch(/^disks \{\s*"blockdevices"/m);
+  });
+
+  it('count only writable disks without a file system or partitions as empty', () => {
+    const empty = { type: 'disk', fstype: null, ro: false };
+    const used = [{ fstype: 'xfs' }, { children: [{ type: 'part' }] }, { ro: true }, { type: 'loop' }];
+    const blockdevices = [empty, ...used.map((each) => ({ ...empty, ...each })), empty];
+    const { stdout } = runShell(`lsblk() { echo '${JSON.stringify({ blockdevices })}'; }\n${SEEN_SERVER.text}`);
+    expect(parseSeenServer(stdout, '192.0.2.1').emptyDisks).toBe(2);
   });
 });

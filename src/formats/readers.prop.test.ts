@@ -32,7 +32,7 @@ import { parseSystemdUnit } from './systemd-unit-read.ts';
 import { parseProviderOptions } from './wsrep-provider-options.ts';
 import { parseXml } from './xml-read.ts';
 import { parseYamlFlat } from './yaml-flat-read.ts';
-import { cases, few } from '../../test/support/cases.ts';
+import { cases } from '../../test/support/cases.ts';
 
 type Reader = (text: string, file: string) => Parsed<unknown>;
 
@@ -140,8 +140,9 @@ describe.each(READERS)('%s', (name, read, sample) => {
     );
   });
 
-  it.skipIf(few)('takes time in proportion to the text', () => {
-    for (const piece of [' ', '"', "'", '\\', '{', '}', '#', 'a', '=', '$A ', '\n"', '{\n', '- ', sample]) {
+  it('takes time in proportion to the text', () => {
+    const pieces = [' ', '"', "'", '\\', '{', '}', '#', 'a', '=', '$A ', '\n"', '{\n', '- ', sample];
+    for (const piece of pieces.slice(0, cases(pieces.length))) {
       const long = piece.repeat(100_000 / piece.length);
       for (const text of [long, `x = ${long}x`, `$A=1\nx ${long}`]) {
         // Processor time: on a busy machine a test waits for its turn.

@@ -1,5 +1,4 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { keystoneKind } from './keystone-kind.ts';
 import { KEYSTONE_PROGRAM } from './keystone-program.ts';
@@ -86,7 +85,7 @@ describe('what the program prints', () => {
     expect(keystoneKind.parse(output, [role])).toEqual([{ known: false, reason }]);
   });
 
-  it.skipIf(!existsSync('/usr/bin/python3'))('is a program that Python can compile', () => {
+  it('is a program that Python can compile', () => {
     execFileSync('python3', ['-c', 'import sys; compile(sys.stdin.read(), "program", "exec")'], {
       input: KEYSTONE_PROGRAM,
     });

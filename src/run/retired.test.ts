@@ -232,7 +232,7 @@ it('comes after everything else, Pacemaker included', () => {
   });
 });
 
-describe.skipIf(!existsSync('/usr/bin/python3'))('in the catalogue', () => {
+describe('in the catalogue', () => {
   const options = Object.fromEntries(
     ['change_password_upon_first_use', 'password_expiry', 'lockout_failure_attempts', 'user_inactivity'].map((name) => [
       `ignore_${name}`,

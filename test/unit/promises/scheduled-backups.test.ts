@@ -1,5 +1,5 @@
 // Format 1 of scheduled backups stays readable: its disks have the checksums that Ceph gave, and its control plane restores.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ function printed(program: string): string {
   return execFileSync('python3', ['-B', join(PROMISES, program), FIXTURE, work], { env, encoding: 'utf8' });
 }
 
-describe.skipIf(spawnSync('restic', ['version']).status !== 0)('a repository of format 1', { timeout: 120_000 }, () => {
+describe('a repository of format 1', { timeout: 120_000 }, () => {
   it('gives back a full and an incremental backup', () => {
     expect(printed('read-disks.py')).toBe(readFileSync(join(FIXTURE, 'disks.sha256'), 'utf8'));
   });
