@@ -1,28 +1,31 @@
 // Day-two operations on three servers while the resident tenant uses them. The tests run in order.
-// HASTACK_DEPLOYED_BY=PATH/hastack deploys with an earlier release, which this one then takes over.
+// HASTACK_DEPLOYED_BY (`last`, a commit or PATH/hastack) deploys with an earlier release, which this one then takes over.
 // Single steps on running twins of specs/three-servers.yaml:
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/three-servers.test.ts -t 'rotate|backup|tenant'
 import { readFile } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { consoleRun } from '../../src/lab/console.ts';
 import { systemClock } from '../../src/lib/system-clock.ts';
 import type { DrillReport } from '../../src/model/drill.ts';
 import { accounts, applyAgain, endCourse, growCourse, verify } from './support/cloud-steps.ts';
+import { earlierRelease } from './support/earlier-release.ts';
 import { MINUTES, say } from './support/lab-tools.ts';
 import { TWINS } from './support/running-twins.ts';
 import { BOOT_ID_FILE } from './support/tenant/records.ts';
 import { assertTenantIntact, moveIn } from './support/tenant/tenant.ts';
 import { TestCloud } from './support/test-cloud.ts';
 
-const EARLIER = process.env['HASTACK_DEPLOYED_BY'] ? resolve(process.env['HASTACK_DEPLOYED_BY']) : undefined;
+const EARLIER = process.env['HASTACK_DEPLOYED_BY'] || undefined;
 
 describe('three servers in use', { timeout: 60 * MINUTES }, () => {
   let cloud: TestCloud;
+  let program: string | undefined;
 
   beforeAll(async () => {
     cloud = await TestCloud.open(await readFile(new URL('specs/three-servers.yaml', import.meta.url), 'utf8'));
-    await cloud.up(EARLIER);
+    if (EARLIER !== undefined && TWINS === undefined) program = await earlierRelease(EARLIER, dirname(cloud.original));
+    await cloud.up(program);
   }, 45 * MINUTES);
   afterAll(async () => cloud.close());
 
@@ -30,7 +33,7 @@ describe('three servers in use', { timeout: 60 * MINUTES }, () => {
     // The first apply of 79f3b233 creates instances before their hosts are mapped to a cell, and has to be repeated.
     for (let retries = EARLIER === undefined ? 0 : 3; ; retries--) {
       try {
-        await cloud.hastack('apply', { program: EARLIER });
+        await cloud.hastack('apply', { program });
         return;
       } catch (error) {
         if (retries === 0) throw error;

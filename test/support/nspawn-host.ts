@@ -62,12 +62,14 @@ export async function bootHost(): Promise<NspawnHost> {
   }
 }
 
-/** Directories for overlayfs, uppermost first, joined by colons. */
-async function imageLayers(): Promise<string> {
+/** Directories for overlayfs, uppermost first, joined by colons. `packages` replace those of the three controllers. */
+export async function imageLayers(packages?: readonly string[]): Promise<string> {
   const file = fileURLToPath(new URL('../../examples/three-controllers.yaml', import.meta.url));
   const cluster = requireCluster(await loadSpec(file));
   const lab = await openLab({ cluster, stateDir: '/var/tmp/none', clock: systemClock, random: systemRandom });
-  const { layers } = await goldenImage(lab, { packages: allPackages(clusterComponents(cluster, COMPONENTS)) });
+  const { layers } = await goldenImage(lab, {
+    packages: packages ?? allPackages(clusterComponents(cluster, COMPONENTS)),
+  });
   return layers.join(':');
 }
 
