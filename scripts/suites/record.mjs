@@ -20,17 +20,13 @@ export function addRun(parts, row, run) {
   const record = readRecord();
   const { lastPass, runs = [] } = record.get(row) ?? {};
   record.set(row, { lastPass, runs: [...runs.filter(({ part }) => part !== run.part), run] });
-  writeRecord(parts, record);
-}
-
-export function writeRecord(parts, record) {
   const lines = tableOf(parts, record).map((cells) => `${cells.join('\t')}\n`);
   writeAtomically(RECORD, lines.join(''));
 }
 
 /** With the header. New tests get a row; deleted tests and parts lose theirs. */
 export function tableOf(parts, record) {
-  const rows = [...new Set(parts.flatMap(rowsOf))].toSorted();
+  const rows = [...new Set(parts.flatMap(rowsOf))].toSorted((a, b) => (a < b ? -1 : 1));
   const partsOf = (row) => parts.filter((part) => rowsOf(part).includes(row)).map(({ name }) => name);
   return [HEADER, ...rows.map((row) => [row, ...cellsOf(record.get(row), partsOf(row))])];
 }

@@ -10,6 +10,7 @@ import { rowsOf } from './parts.mjs';
 import { fileResult, partResults } from './verdict.mjs';
 
 const MINUTE = 60_000;
+const HASTACK = './hastack';
 const REPORTER = fileURLToPath(new URL('reporter.mjs', import.meta.url));
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 /** Only a part may set these: left over in a shell, they would shorten tests or deploy the wrong twins. */
@@ -89,7 +90,7 @@ async function run(command, minutes, env) {
 /** The twins of a cloud test that was stopped before it could remove them. */
 function removeTwins(labs) {
   for (const name of process.env.HASTACK_KEEP_TWINS === '1' ? [] : readdirSync(labs)) {
-    const { status } = spawnSync('./hastack', ['lab', 'down', join(labs, name, 'cluster.yaml')], { stdio: 'inherit' });
+    const { status } = spawnSync(HASTACK, ['lab', 'down', join(labs, name, 'cluster.yaml')], { stdio: 'inherit' });
     if (status === 0) rmSync(join(labs, name), { recursive: true });
   }
   if (readdirSync(labs).length === 0) rmSync(labs, { recursive: true });

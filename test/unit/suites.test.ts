@@ -50,7 +50,7 @@ it('runs every Python test file, from a TypeScript test of its component or with
 it('deploys twins for every file that skips without them', () => {
   const deployed = rowsIn(PARTS.filter(({ env }) => env?.['HASTACK_DEPLOY'] !== undefined));
   const needing = FILES.filter((path) => /^test\/real\/.*\.test\.ts$/.test(path)).filter((path) =>
-    text(path).includes('skipIf(TWINS === undefined)'),
+    text(path).includes('skipIf(TWINS === undefined'),
   );
   expect(needing).toContain('test/real/galera-quorum.test.ts');
   expect(
