@@ -191,11 +191,13 @@ export function exampleRange(network: string, given: Given): string {
 
 function freeOnes(network: string, given: Given): readonly string[] {
   const all = usable(network);
-  // The one before the servers, in a network as most are; else whatever is left.
+  const servers = new Set([given.addresses, given.dataAddresses].flatMap((text) => addressesIn(text) ?? []));
+  const firstServer = all.slice(0, FIRST_FREE).findIndex((address) => servers.has(address));
+  // New servers take the addresses after the last one, so count down: from below the servers, then from the top.
+  // The first and the last address are often a router's, and come last.
+  const below = all.slice(1, firstServer === -1 ? FIRST_FREE : firstServer).toReversed();
   const taken = new Set(owned(given).map(({ address }) => address));
-  return [...all.slice(FIRST_FREE - 1), ...all.slice(0, FIRST_FREE - 1).toReversed()].filter(
-    (address) => !taken.has(address),
-  );
+  return [...below, ...all.slice(0, -1).toReversed(), ...all.slice(-1)].filter((address) => !taken.has(address));
 }
 
 function usable(network: string): readonly string[] {

@@ -45,6 +45,19 @@ describe('an answer is refused with what to write', () => {
   });
 });
 
+describe('the proposed VIPs leave the addresses after the servers free', () => {
+  it.each([
+    ['192.168.1.11-13', '192.168.1.10', '192.168.1.9'],
+    ['192.168.1.7-9', '192.168.1.6', '192.168.1.5'],
+    ['192.168.1.3-5', '192.168.1.2', '192.168.1.253'],
+    ['192.168.1.1-3', '192.168.1.253', '192.168.1.252'],
+  ])('servers at %s', (addresses, vip, internalVip) => {
+    const given = { ...THREE, addresses, vip: '', internalVip: '' };
+    expect(takeAnswer('vip', '', given)).toEqual({ value: vip });
+    expect(takeAnswer('internalVip', '', { ...given, vip })).toEqual({ value: internalVip });
+  });
+});
+
 describe('an answer is taken as people write it', () => {
   it.each([
     ['network', '192.168.1.21/24', '192.168.1.0/24'],
