@@ -53,6 +53,14 @@ describe('hastack audit', () => {
     expect((await hastack(line)).code).toBe(code);
   });
 
+  it.each([
+    ['audit --hosts', {}],
+    ['audit', { 'cluster.yaml': '' }],
+  ])('%s reads ./cluster.yaml', async (line, disk) => {
+    // The spec is loaded from the real working directory, which has none.
+    expect((await hastack(line, disk)).err).toMatch(/cluster\.yaml.*does not exist/);
+  });
+
   it('prints one JSON document with the keys of the contract', async () => {
     const { out } = await hastack('audit my.cnf --json');
     const { findings, undecided } = JSON.parse(out);

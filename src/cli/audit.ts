@@ -11,6 +11,7 @@ import type { SourceFile, SourceTree } from '../sources/source-file.ts';
 import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
 import { prepareRun } from './run-input.ts';
+import { impliedSpec } from './spec-argument.ts';
 
 const FORMATS = ['text', 'json', 'sarif', 'junit', 'html'] as const;
 type Format = (typeof FORMATS)[number];
@@ -30,11 +31,11 @@ interface AuditFlags {
 
 export const auditCommand = command<AuditFlags, string[]>({
   brief: 'Find high-availability faults in the configuration of any OpenStack',
-  usage: '[--strict] [--format FORMAT] PATH… | --spec SPEC [--hosts [--lab]]',
+  usage: '[--strict] [--format FORMAT] PATH… | [--spec SPEC] [--hosts [--lab]]',
   description: [
     'Reads files, directories (a host’s /etc, a directory per host, Kolla or OpenStack-Ansible output) and archives.',
     'Reports faults of high availability in one file, between files and between hosts. Changes nothing, needs no root.',
-    '--spec audits what hastack would write for a spec and touches no host; with --hosts, the files on its hosts now.',
+    'Without a path, audits the files that hastack would write for the spec; with --hosts, those on its hosts now.',
     'Exits 1 when a finding is critical (with --strict: also for warnings), 3 when no host could be reached.',
   ].join('\n'),
   examples: [
@@ -44,19 +45,22 @@ export const auditCommand = command<AuditFlags, string[]>({
     { command: 'hastack audit question.txt', does: 'a pasted mail: each file and message in it' },
     { command: 'hastack audit site.tar.gz --format sarif --output audit.sarif', does: 'for code scanning' },
     { command: 'hastack audit dump/ --assume rabbitmq=4.0 --fix', does: 'prints a patch for what is safe to fix' },
-    { command: 'hastack audit --spec cluster.yaml', does: 'what would be deployed' },
-    { command: 'hastack audit --spec cluster.yaml --hosts', does: 'the files on the hosts, read over SSH' },
-    { command: 'hastack audit --explain HA02', does: 'says what a rule is about' },
+    { command: 'hastack audit', does: 'the files that ./cluster.yaml would deploy' },
+    { command: 'hastack audit --hosts', does: 'the files on the hosts, read over SSH' },
+    { command: 'hastack audit --explain HA02', does: 'explains a rule' },
   ],
   uses: ['lab', 'state', 'limit'],
   flags: {
-    spec: text('SPEC', 'Audit what hastack would write for this spec'),
-    hosts: toggle('With --spec: audit the files on its hosts, read over SSH'),
-    format: { kind: 'enum', values: FORMATS, optional: true, brief: 'How to print it; text when left out' },
+    spec: text('SPEC', 'The spec to audit (default: cluster.yaml, if no PATH is given)'),
+    hosts: toggle('Audit the files on the hosts of the spec, over SSH'),
+    format: { kind: 'enum', values: FORMATS, optional: true, brief: 'Output format; text unless given' },
     output: text('FILE', 'Write to this file instead of standard output'),
     baseline: text('FILE', 'Suppress the findings listed in this file'),
     writeBaseline: text('FILE', 'Write what is found now as a baseline'),
-    assume: { ...text('PRODUCT=VERSION', 'A version that the files do not tell, as in rabbitmq=4.0'), variadic: true },
+    assume: {
+      ...text('PRODUCT=VERSION', 'A version that the files do not reveal, as in rabbitmq=4.0'),
+      variadic: true,
+    },
     explain: text('RULE', 'Explain a rule and exit'),
     strict: toggle('Exit 1 for warnings too'),
     fix: toggle('Print a patch for what is safe to fix; writes nothing'),
@@ -165,13 +169,18 @@ async function inputOf(
   paths: readonly string[],
 ): Promise<AuditInput | { readonly status: number }> {
   const { flags, world } = call;
-  if (flags.spec !== undefined) {
+  const needsCluster = flags.hosts === true || flags.lab === true || flags.limit !== undefined;
+  const spec = flags.spec ?? (await impliedSpec(world.files, paths, needsCluster));
+  if (spec !== undefined) {
     if (paths.length > 0) throw misused('--spec takes the place of PATH', 'leave one of them out');
-    return flags.hosts === true ? hostsInput(call, flags.spec) : renderedInput(call, flags.spec);
+    return flags.hosts === true ? hostsInput(call, spec) : renderedInput(call, spec);
   }
-  if (flags.hosts === true || flags.lab === true || flags.limit !== undefined)
-    throw misused('--hosts, --lab and --limit need --spec', 'name the spec: --spec cluster.yaml');
-  if (paths.length === 0) throw misused('PATH is missing', 'name files, directories or tarballs');
+  if (needsCluster) throw misused('--hosts, --lab and --limit need a spec', 'leave out PATH, or these flags');
+  if (paths.length === 0)
+    throw misused(
+      'PATH is missing, and there is no cluster.yaml',
+      'name files, directories or tarballs, or use --spec',
+    );
   const { readPaths } = await import('../sources/read-paths.ts');
   const input = { open: world.inputBytes, now: world.clock.now() };
   return { tree: await readPaths(paths, world.cwd, input), assumed: {}, inherent: {} };

@@ -45,6 +45,14 @@ async function hastack(line: string) {
 }
 
 describe('hastack doctor', () => {
+  it.each(['doctor --lab', 'doctor --hours 2', 'doctor --limit ctl1'])('%s reads ./cluster.yaml', async (line) => {
+    expect(await hastack(line)).toMatchObject({ code: 2, err: expect.stringMatching(/cluster\.yaml.*does not exist/) });
+  });
+
+  it('asks for a path when there is no ./cluster.yaml', async () => {
+    expect(await hastack('doctor')).toMatchObject({ code: 2, err: expect.stringContaining('PATH is missing') });
+  });
+
   it('says why, when the only logs could not be unpacked', async () => {
     expect(await hastack('doctor packed')).toMatchObject({
       code: 2,

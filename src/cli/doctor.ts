@@ -14,6 +14,7 @@ import { command, toggle } from './command.ts';
 import type { Call } from './command.ts';
 import { readingProgress } from './reading-progress.ts';
 import { prepareRun } from './run-input.ts';
+import { impliedSpec } from './spec-argument.ts';
 
 const FORMATS = ['text', 'json', 'sarif', 'html'] as const;
 type Format = (typeof FORMATS)[number];
@@ -32,28 +33,28 @@ interface DoctorFlags {
 
 export const doctorCommand = command<DoctorFlags, string[]>({
   brief: 'Diagnose a running cluster, or the logs of any OpenStack, and say how to fix it',
-  usage: '[--strict] [--format FORMAT] PATH… | SPEC [--hours N] [--lab]',
+  usage: '[--strict] [--format FORMAT] PATH… | [SPEC] [--hours N] [--lab]',
   description: [
-    'Given a spec, runs the live health checks and starts with what is broken now and the command that fixes it.',
+    'Given a spec, or nothing for ./cluster.yaml, runs the live health checks and reports current faults with their fix.',
     'It then reads the journal and /var/log of the hosts over SSH; with central logs, also the copy of a host that is down.',
     'Given paths, reads log files, directories (a host’s /var/log, a directory per host) and archives (tar, zip), of any size.',
-    'Also what was pasted into a text file: the output of a command, some lines of a log, a whole question.',
+    'Also reads text pasted into a file: command output, a few log lines, or a whole mail.',
     'In 50 lines or fewer without an incident, known lines that are otherwise only counted as noise are explained.',
-    'Knows the journal (binary, text, json, export), syslog, MariaDB, RabbitMQ, HAProxy, Keepalived, Corosync, Pacemaker, DRBD,',
-    'OpenStack services, OVN, Ceph. What began together on several hosts is one incident, its cause first.',
+    'Understands the journal (binary, text, json, export), syslog, MariaDB, RabbitMQ, HAProxy, Keepalived, Corosync, Pacemaker, DRBD,',
+    'OpenStack services, OVN, Ceph. Related events on several hosts form one incident, root cause first.',
     'An outage whose end the logs show is reported as over, and counts as a warning.',
     'Changes nothing, needs no root. Exits 1 when a live problem or an incident is critical (with --strict: also for',
     'warnings), 3 when no host could be reached.',
   ].join('\n'),
   examples: [
-    { command: 'hastack doctor cluster.yaml', does: 'what is broken now, then the incidents of the last day' },
-    { command: 'hastack doctor /var/log', does: 'looks at this host' },
-    { command: 'hastack doctor dump/', does: 'a directory per host: one story over all of them' },
+    { command: 'hastack doctor', does: 'what is broken now, then the incidents of the last day' },
+    { command: 'hastack doctor /var/log', does: 'the logs of this host' },
+    { command: 'hastack doctor dump/', does: 'a directory per host: one timeline across all of them' },
     { command: 'journalctl --since -2h | hastack doctor -', does: 'reads standard input' },
     { command: 'hastack doctor sosreport-ctl1.tar.xz', does: 'a support archive as it is' },
-    { command: 'hastack doctor logs.tar.gz --format html --output incident.html', does: 'a page to hand on' },
-    { command: 'hastack doctor cluster.yaml --hours 2', does: 'what the hosts have written in two hours' },
-    { command: 'hastack doctor --explain galera.non-primary', does: 'says what a signature is about' },
+    { command: 'hastack doctor logs.tar.gz --format html --output incident.html', does: 'a report to share' },
+    { command: 'hastack doctor --hours 2', does: 'only the last two hours of logs' },
+    { command: 'hastack doctor --explain galera.non-primary', does: 'explains a log signature' },
   ],
   uses: ['lab', 'state', 'limit'],
   flags: {
@@ -63,12 +64,12 @@ export const doctorCommand = command<DoctorFlags, string[]>({
       parse: wholeHours,
       optional: true,
       placeholder: 'N',
-      brief: 'With a spec: what was written in so many hours; 24 when left out',
+      brief: 'With a spec: read the last N hours of logs; 24 unless given',
     },
-    format: { kind: 'enum', values: FORMATS, optional: true, brief: 'How to print it; text when left out' },
+    format: { kind: 'enum', values: FORMATS, optional: true, brief: 'Output format; text unless given' },
     output: text('FILE', 'Write to this file instead of standard output'),
     explain: text('SIGNATURE', 'Explain a signature and exit'),
-    zone: text('OFFSET', 'Offset from UTC of times without a zone, as in +01:00; UTC when left out'),
+    zone: text('OFFSET', 'Offset from UTC of times without a zone, as in +01:00; UTC unless given'),
     strict: toggle('Exit 1 for warnings too'),
     schema: toggle('Print the JSON Schema of --json and exit'),
   },
@@ -165,9 +166,12 @@ async function logsOf(call: Call<DoctorFlags>, paths: readonly string[]): Promis
     if (others) throw misused('a spec takes the place of PATH', 'leave one of them out');
     return hostLogsOf(call, spec);
   }
-  if (flags.hours !== undefined || flags.lab === true || flags.limit !== undefined)
-    throw misused('--hours, --lab and --limit need a spec', 'name it: hastack doctor cluster.yaml');
-  if (paths.length === 0) throw misused('PATH is missing', 'name log files, directories or tarballs');
+  const needsCluster = flags.hours !== undefined || flags.lab === true || flags.limit !== undefined;
+  const implied = await impliedSpec(world.files, paths, needsCluster);
+  if (implied !== undefined) return hostLogsOf(call, implied);
+  if (needsCluster) throw misused('--hours, --lab and --limit need a spec', 'leave out PATH, or these flags');
+  if (paths.length === 0)
+    throw misused('PATH is missing, and there is no cluster.yaml', 'name a spec, log files, directories or tarballs');
   const { logFiles } = await import('../sources/log-files.ts');
   const input = { open: world.inputBytes, now: world.clock.now() };
   return { open: (skip) => logFiles(paths, { cwd: world.cwd, skip, input }) };
