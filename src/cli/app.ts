@@ -67,7 +67,7 @@ const GROUPS = {
     schema: schemaCommand,
   },
   'TRY IT ON THIS MACHINE': { rehearse: rehearseCommand, lab: labRoutes },
-  'DEPLOY AND RUN IT': {
+  'DEPLOY AND OPERATE': {
     plan: planCommand,
     apply: applyCommand,
     status: statusCommand,
@@ -88,7 +88,7 @@ const GROUPS = {
     cloud: cloudRoutes,
     usage: usageCommand,
   },
-  'BRING IT BACK': {
+  'REPAIR, BACK UP AND RESTORE': {
     recover: recoverCommand,
     host: hostRoutes,
     instance: instanceRoutes,
@@ -97,15 +97,15 @@ const GROUPS = {
     backups: backupsRoutes,
     state: stateRoutes,
   },
-  'LOOK INTO ANY CLOUD': { audit: auditCommand, doctor: doctorCommand },
+  'DIAGNOSE ANY OPENSTACK': { audit: auditCommand, doctor: doctorCommand },
   'FOR YOUR SHELL': { completion: completionCommand },
 };
 
 function rootRoutes() {
   return commandMap({
-    brief: 'A highly available OpenStack on plain Debian: rehearsed, deployed, drilled, recovered',
+    brief: 'Deploy and operate a highly available OpenStack on plain Debian',
     description: [
-      'A highly available OpenStack on plain Debian: rehearsed, deployed, drilled, recovered.',
+      'Deploy and operate a highly available OpenStack on plain Debian.',
       'One file, the spec, describes the cluster. Commands that take it use ./cluster.yaml unless another is given.',
     ].join('\n'),
     groups: GROUPS,
@@ -118,9 +118,9 @@ function rootRoutes() {
     flags: [['-v, --version', 'Print the version']],
     examples: [
       { command: 'hastack init', does: 'asks, and writes a commented cluster.yaml' },
-      { command: 'hastack check', does: 'says what is wrong in it, with line and remedy' },
-      { command: 'hastack rehearse', does: 'deploys to twins of its hosts, breaks them, and writes a report' },
-      { command: 'hastack apply', does: 'deploys to the real servers, when you have seen the plan and agreed' },
+      { command: 'hastack check', does: 'reports each problem with its line and fix' },
+      { command: 'hastack rehearse', does: 'deploys to twins (local containers), tests failover and writes a report' },
+      { command: 'hastack apply', does: 'shows the plan, asks, and deploys to the real servers' },
     ],
     more: { 'EXIT CODES': EXIT_CODES },
   });

@@ -32,12 +32,12 @@ export const backupCommand = command<BackupFlags, [string]>({
   ].join('\n'),
   examples: [
     { command: 'hastack backup --to /srv/backups', does: 'takes one and keeps the last seven' },
-    { command: 'hastack backup --verify', does: 'takes one and proves that it can be restored' },
+    { command: 'hastack backup --verify', does: 'takes one and tests a restore' },
     { command: 'hastack backup --verify --from /srv/backups', does: 'only verifies the newest backup there' },
   ],
   uses: ['lab', 'state'],
   flags: {
-    to: text('DIR', 'Where backups are; `backups` in the state directory unless given'),
+    to: text('DIR', 'Backup directory; `backups` in the state directory unless given'),
     keep: {
       kind: 'parsed',
       parse: parseKeep,
@@ -47,7 +47,7 @@ export const backupCommand = command<BackupFlags, [string]>({
     },
     verify: toggle('Restore it into a temporary MariaDB and compare'),
     from: text('DIR', 'With --verify: this backup, or the newest in this directory; none is taken'),
-    identity: text('FILE', 'age identity to read it with; that of the state directory unless given'),
+    identity: text('FILE', 'age identity to decrypt it; that of the state directory unless given'),
   },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: backup,
@@ -59,7 +59,7 @@ async function backup(call: Call<BackupFlags>, spec: string): Promise<number> {
     throw new HastackError({
       code: 'usage',
       message: '--from names a backup to verify',
-      hint: 'say --verify --from DIR; to bring one back: `hastack restore --from DIR`',
+      hint: 'use --verify --from DIR; to restore it: `hastack restore --from DIR`',
     });
   }
   const output = await eventOutput({ ...call, flags: { ...flags, json: false } });

@@ -57,7 +57,7 @@ describe('a slip is told once, where it is', () => {
     ],
     ['no opening bracket', '[control, network]', 'control, network]', '28:18', 'A [ is missing', 'column 18'],
     ['no comma', '10G,', '10G', '13:42', 'A comma is missing', 'before interface'],
-    ['a comma behind a host', '10.10.10.12 } }', '10.10.10.12 } },', '29:129', 'comma parts nothing', 'Remove it'],
+    ['a comma behind a host', '10.10.10.12 } }', '10.10.10.12 } },', '29:129', 'comma separates nothing', 'Remove it'],
     ['no space in a free key', 'rack: r2', 'rack:r2', '29:49', 'after the colon of rack', '"rack: "'],
     ['no space in an only key', 'ssh: { user: root }', 'ssh:\n  user:root', '47:3', 'colon of user', '"user: "'],
     ['no space after a dash', /^/, 'dns:\n  -10.0.0.1\n', '2:3', 'no space after the dash', '"- "'],
@@ -67,7 +67,7 @@ describe('a slip is told once, where it is', () => {
     ['a soft hyphen', 'rack: r2', 'rack: r1\u00AD', '29:57', 'U+00AD', 'Remove it'],
     ['a mark of direction', 'rack: r2', 'rack: r1\u200E', '29:57', 'U+200E', 'Remove it'],
     ['a secret with !', /^/, 'config: { keystone.conf: { a: { b: !x7 } } }\n', '1:36', 'for a tag', 'in quotes'],
-    ['a host twice', '  ctl2:', '  ctl1:', '29:3', 'ctl1 stands in line 28 already', 'Keep one of them'],
+    ['a host twice', '  ctl2:', '  ctl1:', '29:3', 'ctl1 is already in line 28', 'Keep one of them'],
     [
       'a second document',
       /$/,
@@ -87,7 +87,7 @@ describe('a slip is told once, where it is', () => {
       'cloud.example.org',
       '\u201Ccloud.example.org\u201D',
       '20:61',
-      '\u201C is no quote',
+      '\u201C is not a YAML quote',
       'straight quotes',
     ],
     [
@@ -112,7 +112,7 @@ describe('a slip is told once, where it is', () => {
 
   it('and what could not be judged is a number', async () => {
     const { out } = await check(GOOD.replace('roles: [control', 'roles: [contrl'));
-    expect(out).toMatch(/undecided, for want of hosts without errors: \d\d more rules\n/);
+    expect(out).toMatch(/not checked without hosts without errors: \d\d more rules\n/);
   });
 });
 

@@ -25,8 +25,8 @@ export const checkCommand = command<CheckFlags, [string]>({
   brief: 'Validate a spec, and optionally its hosts',
   usage: '[--hosts [--lab]] [--explain] [--strict] [SPEC]',
   description: [
-    'Reads a spec and reports every problem with line, column, effect and remedy. Touches no host, needs no root.',
-    '--hosts also logs in to the servers and looks: Debian version, disk, memory, interfaces, link speed, MTU between all',
+    'Reads a spec and reports every problem with line, column, effect and fix. Contacts no host, needs no root.',
+    '--hosts also logs in to the servers and checks Debian version, disk, memory, interfaces, link speed, MTU between all',
     'hosts, VIPs and router ids in use, DNS, clocks, package sources, ports taken, virtualisation, BMCs. It changes nothing.',
     'Exits 1 when a finding is critical (with --strict: also for warnings), 2 when the file cannot be read, 3 when no',
     'host could be reached.',
@@ -34,7 +34,7 @@ export const checkCommand = command<CheckFlags, [string]>({
   examples: [
     { command: 'hastack check', does: 'checks ./cluster.yaml' },
     { command: 'hastack check site.yaml --explain', does: 'also lists every default that was filled in' },
-    { command: 'hastack check --hosts', does: 'looks at the servers before they are deployed' },
+    { command: 'hastack check --hosts', does: 'checks the servers before they are deployed' },
     { command: 'hastack check --strict --json', does: 'for CI: warnings fail too, findings as JSON' },
   ],
   uses: ['lab', 'state'],
@@ -52,7 +52,7 @@ async function checkSpecFile(call: Call<CheckFlags>, path: string): Promise<numb
     throw new HastackError({
       code: 'usage',
       message: '--lab has no effect here',
-      hint: 'twins are looked at with `hastack check --hosts --lab`',
+      hint: 'check twins with `hastack check --hosts --lab`',
     });
   }
   const loaded = await withDeploymentFindings(await loadChecked(path, courseDay(call.world.clock.now())), call);

@@ -139,8 +139,8 @@ export function toggle(brief: string) {
 function globalFlags(shown: ReadonlySet<keyof GlobalFlags>): Readonly<Record<keyof GlobalFlags, unknown>> {
   const global = (name: keyof GlobalFlags, brief: string) => ({ ...toggle(brief), hidden: !shown.has(name) });
   return {
-    json: global('json', 'Print JSON and nothing else on standard output'),
-    yes: global('yes', 'Do not ask; answer yes to what would be asked'),
+    json: global('json', 'Print only JSON on standard output'),
+    yes: global('yes', 'Skip confirmation prompts'),
     lab: global('lab', 'Act on the twins of this spec instead of the real hosts'),
     limit: {
       kind: 'parsed',
@@ -151,8 +151,8 @@ function globalFlags(shown: ReadonlySet<keyof GlobalFlags>): Readonly<Record<key
       brief: 'Only these hosts',
       proposeCompletions: proposeHosts,
     },
-    verbose: global('verbose', 'Say more about what is done'),
-    noColor: global('noColor', 'No colour, also on a terminal'),
+    verbose: global('verbose', 'Print more detail'),
+    noColor: global('noColor', 'Disable coloured output'),
     state: {
       kind: 'parsed',
       parse: parseName,

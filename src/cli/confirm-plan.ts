@@ -31,7 +31,7 @@ export function confirmPlan(
       if (lost.length === 0) return;
       throw refused(
         `${plural(lost.length, 'change')} would delete data: ${lost.map(changeText).join(', ')}`,
-        'look at `hastack plan`; when it is meant, say --yes',
+        'review `hastack plan`; to proceed, add --yes',
       );
     }
     if (flags.lab) return;

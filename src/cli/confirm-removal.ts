@@ -29,5 +29,5 @@ function questionFor(removals: readonly Removal[]): string {
   const deleted = removals.filter(({ action }) => action === 'delete').length;
   const disable = `Disable ${plural(removals.length - deleted, 'object')}`;
   if (deleted === 0) return `${disable} of the cloud?`;
-  return `${deleted === removals.length ? 'Remove' : `${disable} and remove`} ${plural(deleted, 'object')} of the cloud, for good?`;
+  return `${deleted === removals.length ? 'Remove' : `${disable} and remove`} ${plural(deleted, 'object')} of the cloud, permanently?`;
 }

@@ -27,7 +27,7 @@ const drillArgument = {
 
 export const drillCommand = command<DrillFlags, string[]>({
   brief: 'Inject faults and measure failover and downtime',
-  usage: '[--list] [--strict] [--lab] [--random] [--image FILE [--ssh-user NAME]] [SPEC [NAME...]]',
+  usage: '[--list] [--strict] [--lab] [--random] [--image FILE [--ssh-user NAME]] [SPEC] [NAME...]',
   description: [
     'Checks that the cluster is healthy, starts probes, injects a fault, removes it and waits for recovery. The',
     'measured downtime is compared with the availability targets of the spec and with the prediction. Writes HTML and',
@@ -40,7 +40,7 @@ export const drillCommand = command<DrillFlags, string[]>({
   examples: [
     { command: 'hastack drill --list', does: 'lists the drills' },
     { command: 'hastack drill --lab', does: 'all drills on the twins' },
-    { command: 'hastack drill cluster.yaml vip-holder-off', does: 'one drill on the real servers' },
+    { command: 'hastack drill vip-holder-off', does: 'one drill on the real servers' },
     { command: 'hastack drill --random --seed 7 --for 1h', does: 'an hour of random faults on the twins' },
     { command: 'hastack drill --random --faults 100', does: '100 random faults, with a new seed' },
   ],
@@ -125,7 +125,7 @@ async function confirmed({ flags, world }: Call<DrillFlags>, drills: readonly st
   const refused = new HastackError({
     code: 'refused',
     message: `these drills interrupt a real cluster: ${drills.join(' ')}`,
-    hint: 'run them on twins with --lab, or say --yes',
+    hint: 'run them on twins with --lab, or add --yes',
   });
   if (!world.interactive) throw refused;
   const { confirm } = await import('@clack/prompts');

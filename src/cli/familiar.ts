@@ -4,7 +4,7 @@ const REMOVE =
   'no command removes a cluster from servers: reinstall Debian on them. `hastack lab down` removes the twins';
 const DEPLOY = '`hastack plan` shows what would be done, `hastack apply` does it; with --lab on twins';
 const PLAN = '`hastack plan` shows what `hastack apply` would change, and changes nothing';
-const YES = '--yes answers what would be asked';
+const YES = '--yes skips confirmation prompts';
 const SPEC = 'the spec needs no flag: `hastack check cluster.yaml`';
 const HOSTS = 'only what differs is changed; --limit HOST,… chooses hosts';
 

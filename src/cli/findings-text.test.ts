@@ -64,13 +64,13 @@ describe('findingsText', () => {
   it('names three of the things that a rule lacks', () => {
     const undecided = ['a', 'b', 'c', 'd', 'e'].map((what) => ({ rule: 'host.speed', missing: `speed of ${what}` }));
     const text = findingsText({ findings: [], undecided }, options);
-    expect(text).toContain('undecided, for want of speed of a; speed of b; speed of c, and 2 more: host.speed\n');
+    expect(text).toContain('not checked without speed of a; speed of b; speed of c, and 2 more: host.speed\n');
   });
 
   it('names what is missing once, for all rules that lack it', () => {
     const undecided = ['a', 'b'].map((rule) => ({ rule, missing: 'networks' }));
     const text = findingsText({ findings: [], undecided }, options);
-    expect(text).toContain('undecided, for want of networks: a, b\n');
+    expect(text).toContain('not checked without networks: a, b\n');
     expect(text).toContain('c.yaml: no findings');
   });
 });

@@ -73,7 +73,7 @@ function undecidedTexts(undecided: readonly Undecided[]): readonly string[] {
   }
   return [...groups].map(([rules, missing]) => {
     const left = missing.length > NAMED ? `, and ${missing.length - NAMED} more` : '';
-    return `undecided, for want of ${missing.slice(0, NAMED).join('; ')}${left}: ${rules}\n`;
+    return `not checked without ${missing.slice(0, NAMED).join('; ')}${left}: ${rules}\n`;
   });
 }
 

@@ -36,12 +36,12 @@ const REFUSED: readonly { readonly what: string; readonly text: string; readonly
   {
     what: 'instances on the interface of ssh',
     text: initText('three-controllers', {}).replace('interface: eno3', 'interface: eno1'),
-    says: /management and external are both on eno1 [^]*second card, or a VLAN/,
+    says: /management and external are both on eno1 [^]*second NIC, or a VLAN/,
   },
   {
     what: 'a promise that a failure breaks',
     text: initText('three-controllers', {}).replace('within: 10s', 'within: 100ms'),
-    says: /The tier critical promises/,
+    says: /The tier critical requires/,
   },
 ];
 

@@ -12,8 +12,8 @@ export const word = (placeholder: string, brief: string) =>
   ({ kind: 'parsed', parse: (text: string) => text, optional: true, placeholder, brief }) as const;
 
 export const imageFlags = {
-  image: word('FILE', 'Boot this image (.qcow2 or raw) instead of a small one made here'),
-  sshUser: word('NAME', 'Who logs in to instances of that image; root unless given'),
+  image: word('FILE', "Boot this image (.qcow2 or raw) instead of hastack's test image"),
+  sshUser: word('NAME', 'SSH user of that image; root unless given'),
 };
 
 /** The user's, or the lab's own: made at first use, which needs root and a Debian mirror. */

@@ -48,7 +48,7 @@ export function commandPage(page: CommandPage, request: PageRequest): string {
     USAGE: `  ${request.prefix.join(' ')} ${page.usage}`,
     '': page.description,
     EXAMPLES: exampleTable(page.examples),
-    FLAGS: table([...flags, ['-h, --help', 'Print this page']]),
+    FLAGS: table([...flags, ['-h, --help', 'Print this help']]),
     ...(rows.length === 0 ? {} : { ARGUMENTS: table(rows) }),
   });
 }
@@ -97,7 +97,7 @@ function mapPage(map: CommandMap, request: PageRequest): string {
     USAGE: `  ${request.prefix.join(' ')} ${map.usual === undefined ? 'COMMAND' : '[COMMAND]'} …`,
     '': description,
     ...(Object.fromEntries(commands) as Readonly<Record<string, string>>),
-    FLAGS: table([['-h, --help', 'Print this page; for one command: `hastack help COMMAND`'], ...flags]),
+    FLAGS: table([['-h, --help', 'Print this help; for one command: `hastack help COMMAND`'], ...flags]),
     ...(examples.length === 0 ? {} : { EXAMPLES: exampleTable(examples) }),
     ...more,
   });

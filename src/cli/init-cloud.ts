@@ -15,7 +15,7 @@ export type CloudFlags = Readonly<Partial<Record<Key, string>>>;
  * `seen`: what --from-hosts found; flags override it.
  */
 export async function answersFor(flags: CloudFlags, asks: boolean, seen: CloudFlags = {}): Promise<Given> {
-  if (asks) intro('A new cloud. Enter takes what is shown, Ctrl-C ends this.');
+  if (asks) intro('A new cloud. Enter accepts the default, Ctrl-C cancels.');
   let given = NOTHING_GIVEN;
   for (const key of KEYS) {
     const answer = flags[key] ?? (applies(key, given) ? seen[key] : undefined);

@@ -32,7 +32,7 @@ it('writes the servers as they are, and lets a flag say otherwise', async () => 
   );
   expect(ssh.user).toBe('debian');
   expect(text).toMatch(/^ +ceph: .*rotational: false/m);
-  expect(world.printed.out).toContain('node0 runs the cloud with 256 GiB, node3 instances with 64');
+  expect(world.printed.out).toContain('node0 would be a controller with 256 GiB, node3 a compute host with 64');
 });
 
 it('does not mistake what it found for a flag without effect', async () => {

@@ -306,7 +306,7 @@ control
 
 it.each([
   [['--inventory', 'x'], '--inventory has no effect without --from-kolla'],
-  [['--from-kolla', 'x'], '--from-kolla needs the inventory too'],
+  [['--from-kolla', 'x'], '--from-kolla also needs the inventory'],
   [['--from-packstack', 'x', '--from-kolla', 'x'], '--from-packstack takes one file'],
   [['--from-packstack', file('empty.txt', '[general]\n')], 'names no host'],
   [['--from-packstack', file('none.txt', '')], 'it is empty'],

@@ -38,7 +38,7 @@ export async function importedSpec(flags: ImportFlags, cwd: string): Promise<Imp
   }
   if (fromKolla === undefined || inventory === undefined)
     throw misused(
-      '--from-kolla needs the inventory too: the hosts stand there',
+      '--from-kolla also needs the inventory, which lists the hosts',
       'add --inventory FILE, as for `kolla-ansible -i FILE`',
     );
   const [globals, hosts] = [await readNamed(fromKolla, cwd), await readNamed(inventory, cwd)];
@@ -84,7 +84,7 @@ export function importedText({ edits, withoutCounterpart, faults, from }: Import
     lines.length === 0 ? '' : `${title}\n${lines.map((line) => `  ${line}\n`).join('')}`;
   return [
     list(
-      `To edit, for nobody told ${from}:`,
+      `Values to fill in, which ${from} does not have:`,
       sameTogether(edits).map(
         ({ line, last, what }) => `${file}:${line}: ${what}${last > line ? `; so in all lines to ${last}` : ''}`,
       ),

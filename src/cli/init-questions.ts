@@ -17,7 +17,7 @@ const QUESTIONS = [
 const OTHER_DATA = '172.31.254.0/24';
 
 export async function askForPreset(preset: string): Promise<InitAnswers> {
-  intro('A new cluster. An empty answer takes the default.');
+  intro('A new cluster. Enter accepts the default.');
   let answers: InitAnswers = {};
   for (const { key, message, placeholder } of QUESTIONS) {
     const validate = (answer = ''): string | undefined => wrongWith({ preset, answers }, key, answer);

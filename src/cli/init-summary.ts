@@ -13,10 +13,10 @@ export function nextText(given: Given, file: string): string {
       ? [[`create ${MAIL_PASSWORD_FILE}`, 'beside the spec, with the SMTP password and mode 600']]
       : []),
     ...backupFiles(given).map(({ name, holds }) => [`create ${name}`, `beside the spec, mode 600: ${holds}`]),
-    [`hastack check ${file}`, 'looks for mistakes in it'],
-    [`hastack rehearse ${file}`, 'tries it on this machine, on twins of the servers'],
+    [`hastack check ${file}`, 'validates the spec'],
+    [`hastack rehearse ${file}`, 'deploys it to twins on this machine and tests failover'],
     ...(hasBmcs(given) ? [[`hastack state bmc ${file}`, 'asks for the BMC password']] : []),
-    [`hastack check --hosts ${file}`, 'looks at the servers, and changes nothing'],
+    [`hastack check --hosts ${file}`, 'checks the servers, read-only'],
   ];
   return `the cloud has no image yet: uncomment images under cloud after the rehearsal\nnext:\n${indent(table(steps))}\n`;
 }

@@ -34,7 +34,7 @@ describe.each([
 ])('init --servers %s %j', (servers, more) => {
   it('ends in a cloud that check has nothing against', async () => {
     const { code, out, disk } = await hastack('init', '--servers', servers, ...more);
-    expect([code, out]).toEqual([0, expect.stringMatching(/^wrote cluster\.yaml \(\d server/)]);
+    expect([code, out]).toEqual([0, expect.stringMatching(/^wrote cluster\.yaml \(\d .*(server|controller)/)]);
     const text = disk.get('cluster.yaml') ?? '';
     const file = join(folder, 'cluster.yaml');
     writeFileSync(file, text);
@@ -98,7 +98,7 @@ describe('init', () => {
 
   it('leaves the data to a Ceph that is there, and check says which files it needs', async () => {
     const { out, disk } = await hastack('init', '--servers', '5', '--disks', 'existing', '--yes');
-    expect(out).toContain('3 servers run the cloud, 2 run instances');
+    expect(out).toContain('3 controllers, 2 compute hosts');
     const file = join(folder, 'existing.yaml');
     writeFileSync(file, disk.get('cluster.yaml') ?? '');
     const { findings } = JSON.parse((await hastack('check', '--json', file)).out) as {
@@ -149,9 +149,9 @@ describe('init', () => {
   it('offers watchdog fencing without BMCs, and names the hosts that it leaves out', async () => {
     const three = await hastack('init', '--watchdog', 'yes', '-o', '-');
     expect(three.out).toMatch(/^ {2}instance-ha: \{ fencing: watchdog \}$/m);
-    expect(three.err).not.toMatch(/Instance HA is off|do not run elsewhere/);
+    expect(three.err).not.toMatch(/Instance HA is off|are not evacuated/);
     const four = await hastack('init', '--servers', '4', '--watchdog', 'yes', '-o', '-');
-    expect(four.err).toContain('Instances of srv4 do not run elsewhere');
+    expect(four.err).toContain('Instances of srv4 are not evacuated');
   });
 
   it('protects three servers that have one NIC and no BMC', async () => {

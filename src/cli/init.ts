@@ -29,8 +29,8 @@ export const initCommand = command<InitFlags>({
     '[--servers NUMBER ... | --from-hosts [USER@]HOST,… | --preset NAME | --from-packstack FILE | --from-kolla FILE --inventory FILE] [-o FILE]',
   description: [
     'Asks about servers, networks, BMCs, storage, alerts and backups, writes the spec of a cloud with flavors, a public network',
-    'and a first project, and lists the protections that are still off. Flags answer beforehand; with --yes, --json or without',
-    'a terminal nothing is asked, addresses that are not given are examples to edit, and fencing, alerts and backups need their flags.',
+    'and a first project, and lists the protections that are still off. Each question has a flag. With --yes, --json or no',
+    'terminal, nothing is asked: omitted addresses are examples to edit, and fencing, alerts and backups need their flags.',
     'With --preset it writes another topology, to be completed by hand.',
     'With --from-hosts it discovers host names, networks, NICs and disks over SSH.',
     'With --from-packstack or --from-kolla it imports their configuration, and lists settings that are missing, have no',
@@ -38,7 +38,7 @@ export const initCommand = command<InitFlags>({
   ].join('\n'),
   examples: [
     { command: 'hastack init', does: 'asks, then writes ./cluster.yaml' },
-    { command: 'hastack init --servers 1 --yes', does: 'a cloud to try, on one server; nothing asked' },
+    { command: 'hastack init --servers 1 --yes', does: 'a test cloud on one server, without questions' },
     {
       command: 'hastack init --servers 3 --network 192.168.7.0/24 --yes',
       does: 'three servers in that network',
@@ -46,12 +46,15 @@ export const initCommand = command<InitFlags>({
     { command: 'hastack init --bmc-addresses 10.10.9.11-13 --yes', does: 'with fencing and instance HA' },
     { command: 'hastack init --watchdog yes --yes', does: 'with instance HA and no BMCs' },
     { command: 'hastack init --servers 2 --layout drbd-pair', does: 'two servers with failover; asks the rest' },
-    { command: 'hastack init --from-hosts root@10.10.1.11,10.10.1.12', does: 'from what these servers have' },
+    {
+      command: 'hastack init --from-hosts root@10.10.1.11,10.10.1.12',
+      does: 'discovers the hardware of these servers',
+    },
     { command: 'hastack init --preset load-balancer-pair -o -', does: 'prints another topology' },
-    { command: 'hastack init --from-packstack answers.txt', does: 'the cloud that Packstack built from these' },
+    { command: 'hastack init --from-packstack answers.txt', does: 'imports a Packstack answer file' },
     {
       command: 'hastack init --from-kolla /etc/kolla/globals.yml --inventory multinode',
-      does: 'that of Kolla-Ansible',
+      does: 'imports a Kolla-Ansible configuration',
     },
   ],
   uses: ['yes'],
@@ -70,10 +73,10 @@ export const initCommand = command<InitFlags>({
       parse: word,
       optional: true,
       placeholder: '[USER@]HOST,…',
-      brief: 'Look at these servers; the first ones run the cloud',
+      brief: 'Discover these servers over SSH; the first ones are the controllers',
     },
-    fromPackstack: fileFlag('Take over the cloud of this answer file of Packstack'),
-    fromKolla: fileFlag('Take over the cloud of this globals.yml of Kolla-Ansible'),
+    fromPackstack: fileFlag('Import this Packstack answer file'),
+    fromKolla: fileFlag('Import this Kolla-Ansible globals.yml'),
     inventory: fileFlag('Its inventory, INI or YAML'),
     output: {
       kind: 'parsed',
@@ -163,7 +166,7 @@ async function cloudSpec(call: Call<InitFlags>, asks: boolean): Promise<Written>
   const { cloudText, presetOf, shapeOf } = await import('../spec/wizard/text.ts');
   const { nextText } = await import('./init-summary.ts');
   const given = await answersFor(call.flags, asks, seen.answers);
-  const examples = seen.user === undefined ? 'addresses and network cards' : 'VIPs and floating addresses';
+  const examples = seen.user === undefined ? 'addresses and NICs' : 'VIPs and floating IPs';
   const edit = asks ? '' : `${examples} that you did not give are examples: edit them\n`;
   const next = (file: string): string => `${edit}${nextText(given, file)}`;
   const notes = seen.notes.map((note) => `look at: ${note}\n`).join('');

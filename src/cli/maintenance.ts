@@ -92,8 +92,8 @@ const ENDED: Readonly<Record<HostWork, (hosts: readonly string[]) => string>> = 
   leave: (hosts) =>
     `${listed(hosts)} may be switched off. When it is on again: hastack maintenance --end ${hosts.join(',')}`,
   return: (hosts) => `${listed(hosts)}: back in service`,
-  reboot: (hosts) => (hosts.length === 0 ? 'no host waits for a reboot' : `rebooted: ${listed(hosts)}`),
-  update: (hosts) => (hosts.length === 0 ? 'all hosts have all updates' : `updated and rebooted: ${listed(hosts)}`),
+  reboot: (hosts) => (hosts.length === 0 ? 'no host needs a reboot' : `rebooted: ${listed(hosts)}`),
+  update: (hosts) => (hosts.length === 0 ? 'all hosts are up to date' : `updated and rebooted: ${listed(hosts)}`),
 };
 
 interface Words {
@@ -120,14 +120,14 @@ function workOf(flags: MaintenanceFlags, hosts: readonly string[] | undefined): 
   }
   if (work !== undefined || hosts === undefined) return work;
   if (hosts.length === 1 && hosts[0] !== 'all') return 'leave';
-  throw usage('only one host at a time can be in maintenance', 'with --reboot or --update several are taken in turn');
+  throw usage('only one host at a time can be in maintenance', '--reboot and --update handle several hosts in turn');
 }
 
 function confirmed({ flags, world }: Call<MaintenanceFlags>, { question }: AskingOutput, work: HostWork) {
   return async (plan: readonly HostPlan[]): Promise<void> => {
     if (flags.yes || flags.lab) return;
     const text = await planText(plan, work);
-    if (!world.interactive || flags.json) throw refused(text.trimEnd(), 'when it is meant, say --yes');
+    if (!world.interactive || flags.json) throw refused(text.trimEnd(), 'to proceed, add --yes');
     const yes = await question.around(async () => {
       world.stdout.write(text);
       return question.ask('Do this?');
@@ -150,7 +150,7 @@ async function planText(plan: readonly HostPlan[], work: HostWork): Promise<stri
       instances.length === 0
         ? ''
         : `${plural(instances.length, 'instance')} ${refusal === null ? 'move away' : 'are shut down unless they can be migrated'}, then `;
-    const cost = lost.length === 0 ? '' : `\n! while ${host} is off nobody has: ${lost.map(columnName).join(', ')}`;
+    const cost = lost.length === 0 ? '' : `\n! unavailable while ${host} is off: ${lost.map(columnName).join(', ')}`;
     return `${host}: ${moved}it ${DOES[work]}${cost}`;
   });
   return `${lines.join('\n')}\n`;

@@ -73,7 +73,7 @@ async function unknownNames({ world }: Call<object>, { vips }: Cluster): Promise
   if (lines.length === 0 || (await world.attach(['sh', '-c', '[ "$(id -u)" = 0 ]'])) === 0) return lines;
   throw new HastackError({
     code: 'environment',
-    message: `no DNS knows ${lines.map((line) => line.split(' ')[1]).join(' and ')}`,
+    message: `DNS does not resolve ${lines.map((line) => line.split(' ')[1]).join(' and ')}`,
     hint: `add it there, or to /etc/hosts: ${lines.join(', ')}`,
   });
 }
@@ -89,7 +89,7 @@ async function requireClient({ flags, world }: Call<SpecFlag>): Promise<void> {
   if (await there()) return;
   throw new HastackError({
     code: 'environment',
-    message: 'the stock client is not installed, and could not be',
+    message: 'the openstack client is missing and could not be installed',
     hint: `as root: apt-get install ${PACKAGES.join(' ')}`,
   });
 }

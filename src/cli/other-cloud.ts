@@ -19,7 +19,7 @@ export const osCloudFlag = {
   parse: (text: string) => text,
   optional: true,
   placeholder: 'NAME',
-  brief: 'With a file for a cloud that others deployed: its name in clouds.yaml',
+  brief: 'Entry in clouds.yaml of a cloud deployed by another tool',
 } as const;
 
 /** A spec says what the cluster is called; a file with nothing but objects does not. */
@@ -101,7 +101,7 @@ function nameless(file: string): HastackError {
   return new HastackError({
     code: 'spec-invalid',
     at: { file, line: 1 },
-    message: 'this file has no name, by which hastack would know again what it made in the cloud',
+    message: 'this file has no name, which hastack needs to recognise the objects that it created',
     hint: 'write a first line like `name: physics`, and keep it; no other file for this cloud may have the same',
   });
 }

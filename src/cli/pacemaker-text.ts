@@ -17,7 +17,7 @@ export function pacemakerText({ controller, quorate, nodes, fencing }: Pacemaker
       .filter(({ state }) => quorate && state === 'unclean')
       .map(
         ({ host }) =>
-          `not fenced yet: ${host}; if it stays so, switch it off by hand, then hastack recover --without ${host}`,
+          `not fenced yet: ${host}; if it stays so, power it off by hand, then hastack recover --without ${host}`,
       ),
     ...(last === null ? [] : [`last fenced: ${last.host} at ${localTime(last.at)}: ${last.why}`]),
   ].map((line) => printable(line));

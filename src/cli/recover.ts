@@ -77,7 +77,7 @@ function confirmRecovery(
 ): (proposal: Proposal) => Promise<void> {
   return async (proposal) => {
     if (!world.interactive || flags.json) {
-      throw refused(`${proposal.steps.length} steps would be made`, 'look at them with --dry-run, then say --yes');
+      throw refused(`${proposal.steps.length} steps would run`, 'review them with --dry-run, then add --yes');
     }
     const yes = await question.around(async () => {
       world.stdout.write(proposalText(proposal));
@@ -110,7 +110,7 @@ const STATE_TEXT: Readonly<Record<RecoverReport['state'], string>> = {
   'nothing-to-do': 'nothing to do: all is healthy',
   repaired: 'repaired: all is healthy',
   refused: 'refused: nothing was changed',
-  left: 'something is left',
+  left: 'problems remain',
 };
 
 function refused(message: string, hint: string): HastackError {

@@ -32,12 +32,12 @@ export const rehearseCommand = command<RehearseFlags, [string]>({
   brief: 'Deploy, verify and drill the cluster on twins (containers on this machine)',
   usage: '[--keep] [--bare] [--drills NAME,...] [SPEC]',
   description: [
-    'lab up, apply, status, verify, plan (must be empty), four drills, report, lab down. Needs root; this machine and',
-    'its networks stay as they are. Where twins differ from real servers is in the report. Exit 1 when a step failed.',
+    'Runs lab up, apply, status, verify, plan (must be empty), four drills and lab down. Needs root, and leaves this',
+    "machine's network unchanged. The report lists how twins differ from real servers. Exits 1 when a step failed.",
   ].join('\n'),
   examples: [
     { command: 'hastack rehearse', does: 'the cluster of ./cluster.yaml' },
-    { command: 'hastack rehearse --keep', does: 'and leaves the twins running, to look around' },
+    { command: 'hastack rehearse --keep', does: 'leaves the twins running afterwards' },
     { command: 'hastack rehearse --bare', does: 'with every package installed from apt on empty Debian' },
   ],
   uses: ['state'],

@@ -18,7 +18,7 @@ export const restartCommand = command<object, [string, string]>({
   brief: 'Restart a service, one host at a time',
   usage: '[--limit HOSTS] [--yes] [--lab] SERVICE [SPEC]',
   description: [
-    'Each host has its turn when the whole cluster is healthy. APIs leave the load balancers first, and a quorum member',
+    'Moves to the next host only when the cluster is healthy. APIs are drained in HAProxy first, and a quorum member',
     'restarts only while all others run. HAProxy and Keepalived are reloaded. The hosts must match the spec.',
   ].join('\n'),
   examples: [

@@ -163,6 +163,6 @@ function withoutFetched({ cloud, ...rest }: WantedCloud, emit: Emit): WantedClou
     ...cloud.filter(({ once }) => images.some(({ key }) => ownName(key) === once?.['image'])),
   ];
   if (fetched.length > 0)
-    emit({ event: 'note', message: `not on twins, which have no way out: ${fetched.map(objectName).join(', ')}` });
+    emit({ event: 'note', message: `not on twins, which have no uplink: ${fetched.map(objectName).join(', ')}` });
   return { ...rest, cloud: cloud.filter((object) => !fetched.includes(object)) };
 }

@@ -83,7 +83,7 @@ function routeOf(app: Application<CliContext>, argv: readonly string[]): readonl
 function usageError(text: string, route: readonly string[]): HastackError {
   const [, kind, word = ''] = /^unknown (command|flag) `([^`]*)`/.exec(text) ?? [];
   const familiar = kind === 'command' ? familiarCommand(word, route) : kind === 'flag' ? familiarFlag(word) : undefined;
-  const hint = familiar ?? `\`${['hastack', ...route].join(' ')} --help\` shows what can be written`;
+  const hint = familiar ?? `\`${['hastack', ...route].join(' ')} --help\` shows the usage`;
   return new HastackError({ code: 'usage', message: text, hint });
 }
 

@@ -60,7 +60,7 @@ describe('hastack simulate', () => {
     const { exit, world } = await simulate(SPEC.replace('rack: r2', 'rack: r1'));
     expect(exit).toBe(1);
     expect(world.printed.out).toMatch(
-      /broken: The tier critical promises identity to survive the loss of a rack.*rack\/r1/,
+      /broken: The tier critical requires identity to survive the loss of a rack.*rack\/r1/,
     );
   });
 

@@ -10,7 +10,7 @@ import { DEFAULT_SPEC } from './spec-argument.ts';
 export const sshCommand = command<SpecFlag, string[]>({
   brief: 'Open a shell on a host, or run a command there',
   usage: '[--spec SPEC] [--lab] HOST [-- COMMAND…]',
-  description: 'Over SSH, as hastack logs in itself. The exit status is that of the command.',
+  description: "Uses the same SSH settings as hastack's other commands. The exit status is that of the command.",
   examples: [
     { command: 'hastack ssh ctl1', does: 'a shell' },
     { command: 'hastack ssh ctl1 -- journalctl --unit haproxy --lines 20', does: 'one command' },

@@ -20,7 +20,7 @@ export const statusCommand = command<StatusFlags, [string]>({
   brief: 'Show the live health of the cluster',
   usage: '[--watch] [--lab] [--limit HOST,…] [SPEC]',
   description: [
-    'Runs the health checks on every host and changes nothing. `hastack doctor SPEC` finds the cause of failing',
+    'Runs the health checks on every host and changes nothing. `hastack doctor` finds the cause of failing',
     'checks.',
     'Exits 1 when anything is unhealthy, 3 when no host could be reached.',
     '--watch keeps running through an outage and prints each change; Ctrl-C ends it with exit code 0.',

@@ -17,7 +17,7 @@ export const verifyCommand = command<VerifyFlags, [string]>({
   brief: 'Test the cloud end to end in a temporary project',
   usage: '[--lab] [--clean] [--image FILE [--ssh-user NAME] [--flavor NAME]] [SPEC]',
   description: [
-    'Logs in, makes a project with a user, network, router, image, instances and volume, reaches the instances from',
+    'Logs in, creates a project with a user, network, router, image, instances and volume, reaches the instances from',
     'outside and from each other, opens a console, migrates, snapshots and resizes an instance, runs a stack, logs in',
     'to the dashboard; then removes all of it, also when something failed. Objects of other projects are never removed.',
     'Steps whose service is not deployed are reported as skipped.',
@@ -36,7 +36,7 @@ export const verifyCommand = command<VerifyFlags, [string]>({
   flags: {
     clean: toggle('Only remove what earlier runs left'),
     ...imageFlags,
-    flavor: word('NAME', 'Use this flavor of the cloud; one with 128 MiB is made unless given'),
+    flavor: word('NAME', 'Use this existing flavor instead of a temporary one with 128 MiB'),
   },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: verify,

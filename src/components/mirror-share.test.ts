@@ -71,6 +71,6 @@ it('has no volumes without a share, and an instance waits for its server', () =>
 it('refuses the address of a host for the share', () => {
   const { findings } = checkSpec(PRESET.replace('share: 10.10.10.9', 'share: 10.10.10.12'), 'cluster.yaml');
   expect(findings.filter(({ severity }) => severity === 'critical').map(({ message }) => message)).toEqual([
-    '10.10.10.12 is the address of the share of the mirror and of the host srv2.',
+    '10.10.10.12 is the address of the NFS share of the DRBD pair and of the host srv2.',
   ]);
 });

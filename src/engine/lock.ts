@@ -212,8 +212,8 @@ function heldError(held: Held, host: string): HastackError {
   return new HastackError({
     code: 'lock-held',
     host,
-    message: `${user} on ${hostname} is at work on this cluster (${command === '' ? 'unknown command' : command}, process ${pid}) since ${since}`,
-    hint: 'Wait until it has finished. If it cannot go on, its lock expires by itself after two minutes, or `hastack apply --break-lock` takes it.',
+    message: `${user} on ${hostname} holds the lock of this cluster (${command === '' ? 'unknown command' : command}, process ${pid}) since ${since}`,
+    hint: 'Wait until it has finished. If that run is dead, its lock expires after two minutes, or `hastack apply --break-lock` takes it.',
   });
 }
 

@@ -43,12 +43,12 @@ describe('quorum', () => {
   });
 
   test.each([
-    ['ssd', /data of an earlier life on h3/],
-    ['ffd', /data of an earlier life on h1.*h2.*h3/],
-    ['ddd', /data of an earlier life/],
-    ['ttd', /data of an earlier life/],
+    ['ssd', /existing data on h3/],
+    ['ffd', /existing data on h1.*h2.*h3/],
+    ['ddd', /existing data/],
+    ['ttd', /existing data/],
     ['ssu', /h3 cannot be read/],
-    ['d', /data of an earlier life/],
+    ['d', /existing data/],
   ])('%s is refused and names recover', (letters, reason) => {
     const move = nextMove(quorum, members(letters));
     expect(move).toMatchObject({ kind: 'refuse', reason: expect.stringMatching(reason) as string });

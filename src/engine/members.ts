@@ -94,7 +94,7 @@ function startQuorum(group: GroupShape, views: readonly MemberView[]): Move {
     const why = unread.map(({ reason }) => reason).join('; ');
     return refuse(
       `${group.id} runs nowhere, and ${names} cannot be read: it may hold the newest data (${why})`,
-      'Nothing was started, so nothing is lost. Bring the host back and run the same command again; when it is lost for good, see `hastack recover --dry-run`.',
+      'Nothing was started, so nothing is lost. Bring the host back and run the same command again; if it is permanently lost, see `hastack recover --dry-run`.',
     );
   }
   if (group.limit === undefined && traces.length > 0 && views.every((view) => view.read && view.retired === true))
@@ -103,7 +103,7 @@ function startQuorum(group: GroupShape, views: readonly MemberView[]): Move {
   if (traces.length > 0 && !goesOn) {
     const held = traces.map((view) => `${view.host} (${view.read ? view.state.detail : ''})`).join(', ');
     return refuse(
-      `${group.id} runs nowhere, but there is data of an earlier life on ${held}`,
+      `${group.id} runs nowhere, but there is existing data on ${held}`,
       'Nothing was started, so nothing is lost. See what is left with `hastack recover --dry-run`, then repair with `hastack recover`.',
     );
   }

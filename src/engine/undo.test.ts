@@ -154,7 +154,7 @@ test.each(['closed', 'cut'])(
     const { outcome } = await deploy(firewalls, rules);
     expect(outcome).toMatchObject({ ok: false, changed: 0, failures: [{ code: 'apply-failed', host: 'fw1' }] });
     expect(outcome.failures.map(({ message }) => message)).toEqual([
-      'fw1: no new ssh connection came through after the change of rules:all (fw1: the connection was lost). The host has taken the change back and can be reached again. No other host has got this change.',
+      'fw1: no new ssh connection came through after the change of rules:all (fw1: the connection was lost). The host has rolled the change back and is reachable again. No other host received this change.',
     ]);
     expect(HOSTS.map((name) => firewalls.host(name))).toMatchObject([
       { rules: 'old', loads: 1 },

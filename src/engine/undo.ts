@@ -89,7 +89,7 @@ async function askAnew(run: ApplyRun, change: Guarded, script: string): Promise<
     if (code === TAKEN_BACK || clock.monotonic() >= end) throw cutOff(change, why ?? stderr, code === TAKEN_BACK);
     if (why === undefined) {
       why = stderr.trim();
-      const message = `${host} does not answer since the change of ${namesOf(change)}: it takes that back within a minute`;
+      const message = `${host} does not answer since the change of ${namesOf(change)}: it rolls the change back within a minute`;
       emit({ event: 'warning', host, message });
     }
     await clock.sleep(1000, signal);
@@ -122,11 +122,11 @@ function cutOff(change: Guarded, why: string, back: boolean): HastackError {
     message: [
       `${host}: no new ssh connection came through after the change of ${namesOf(change)} (${why}).`,
       back
-        ? 'The host has taken the change back and can be reached again.'
-        : 'The host takes the change back by itself, but could not be reached since: look at its console.',
-      ...(first ? ['No other host has got this change.'] : []),
+        ? 'The host has rolled the change back and is reachable again.'
+        : 'The host rolls the change back automatically, but is still unreachable: check its console.',
+      ...(first ? ['No other host received this change.'] : []),
     ].join(' '),
-    hint: `Compare the change (\`hastack plan\`) with the way ssh takes from here to ${host}, correct the spec, and run the same command again.`,
+    hint: `Compare the change (\`hastack plan\`) with the network path of SSH to ${host}, correct the spec, and run the same command again.`,
   });
 }
 

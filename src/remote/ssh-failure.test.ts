@@ -8,7 +8,7 @@ test.each([
   ['ssh: connect to host 10.0.0.1 port 2222: Connection refused', /refuses the connection/, /ssh\.port/],
   ['ssh: connect to host 10.0.0.1 port 2222: Connection timed out', /does not answer/, /host on/],
   ['Timeout, server 10.0.0.1 not responding.', /does not answer/, /host on/],
-  ['ssh: connect to host 10.0.0.1 port 2222: No route to host', /no way to/, /ssh\.jump/],
+  ['ssh: connect to host 10.0.0.1 port 2222: No route to host', /no route to/, /ssh\.jump/],
   ['ssh: Could not resolve hostname 10.0.0.1: Name or service not known', /is not known/, /address in the spec/],
   ['ops@10.0.0.1: Permission denied (publickey).', /does not accept our key/, /ssh -p 2222 ops@10\.0\.0\.1/],
   [
@@ -19,7 +19,7 @@ test.each([
   [
     '@@@@@@@@\n@    WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED!     @\n@@@@\nHost key verification failed.',
     /has CHANGED; nothing was sent/,
-    /in between.*ssh-keygen -R '\[10\.0\.0\.1\]:2222'/,
+    /intercepted.*ssh-keygen -R '\[10\.0\.0\.1\]:2222'/,
   ],
   ['sudo: a password is required', /asks ops for a password/, /NOPASSWD/],
   ['ops is not in the sudoers file.', /may not use sudo/, /ssh\.user/],

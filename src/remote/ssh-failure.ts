@@ -56,7 +56,7 @@ const CHANGED_KEY: Pattern = {
   matches: /REMOTE HOST IDENTIFICATION HAS CHANGED|Host key for .* has changed/i,
   says: (target) => `the host key of ${target.address} has CHANGED; nothing was sent`,
   hint: (target) =>
-    'Either the host was reinstalled, or somebody is in between. Compare the key on the console of the host ' +
+    'Either the host was reinstalled, or the connection is being intercepted. Compare the key on the console of the host ' +
     '(ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub); only if it was reinstalled, remove the old one: ' +
     `ssh-keygen -R ${quote(target.port === 22 ? target.address : `[${target.address}]:${target.port}`)} -f ${quote(target.knownHosts)}`,
 };
@@ -116,7 +116,7 @@ const PATTERNS: readonly Pattern[] = [
   },
   {
     matches: /No route to host|Network is unreachable|Host is down/i,
-    says: (target) => `there is no way to ${target.address}`,
+    says: (target) => `there is no route to ${target.address}`,
     hint: () => 'Is the host on and this machine in a network that reaches it (ssh.jump names a bastion)?',
   },
   {

@@ -17,7 +17,7 @@ export function simulationHtml(report: SimulationReport): string {
   const { cluster, examined, elements, singlePointsOfFailure: alone } = report;
   const verdict =
     alone.length === 0
-      ? 'No single failure takes anything down for everybody.'
+      ? 'No single point of failure.'
       : `${alone.length} of ${elements} things take something down alone.`;
   return pageFile({
     title: `Failure matrix of ${cluster}`,
@@ -62,7 +62,7 @@ function matrix(report: SimulationReport): string {
   const rows = worstFirst(report).map((scenario) => matrixRow(scenario, capabilities));
   return [
     '<section class="card" aria-labelledby="matrix-title"><h2 id="matrix-title">Single failures</h2>',
-    '<p class="soft">The worst first; failures with the same effect share a row, host/ctl[1-3] is three of them. Seconds, minutes: for about so long some requests, or all, wait or fail. A cell opens to say why.</p>',
+    '<p class="soft">The worst first; failures with the same effect share a row, host/ctl[1-3] is three of them. A time: some or all requests wait or fail for about that long. A cell opens to say why.</p>',
     `<div class="scroll"><table class="matrix fit"><thead><tr><th scope="col">fails</th>${head.join('')}</tr></thead><tbody>${rows.join('\n')}</tbody></table></div></section>`,
   ].join('\n');
 }
@@ -111,7 +111,7 @@ function promises({ brokenPromises: all }: SimulationReport): string {
     `<span class="chip ${severity === 'critical' ? 'bad' : 'mind'}">${severity === 'critical' ? 'broken' : 'at risk'}</span>`,
     `${escape(message)}<small>${escape(remediation)}</small>`,
   ]);
-  return section('Promises of the spec', ['', 'What is not kept, and what to add'], rows);
+  return section('Availability targets', ['', 'What is missed, and the fix'], rows);
 }
 
 function instances(report: SimulationReport): string {
@@ -145,7 +145,7 @@ function estimate({ availability, assumptions, capabilities }: SimulationReport)
     origin === 'spec' ? 'from the spec' : 'assumed',
   ]);
   return [
-    section('Without it per year', ['What users do', 'Expected', 'Low to high', 'Most of it'], rows),
+    section('Downtime per year', ['What users do', 'Expected', 'Low to high', 'Most of it'], rows),
     section('What the estimate rests on', ['Assumption', 'Value', 'Low to high', 'Origin'], figures),
   ].join('\n');
 }
@@ -156,7 +156,7 @@ function capacity({ capacity: all }: SimulationReport): string {
     `${left} of ${computeHosts}`,
     left === 0 ? 'nothing can hold the instances' : `fill them to ${percent(fillAtMost)} at most`,
   ]);
-  return section('Room for the instances after a failure', ['Largest failure', 'Compute hosts left', 'So'], rows);
+  return section('Capacity for instances after a failure', ['Largest failure', 'Compute hosts left', 'So'], rows);
 }
 
 function section(heading: string, columns: readonly string[], rows: readonly (readonly string[])[]): string {

@@ -40,11 +40,11 @@ function summary(
 ): string {
   const broken = brokenPromises.filter(({ severity }) => severity === 'critical').length;
   return [
-    `In short: ${plural(alone.length, 'single point')} of failure, ${plural(broken, 'broken promise')}; they are told first.`,
+    `In short: ${plural(alone.length, 'single point')} of failure, ${plural(broken, 'missed availability target')}; details above.`,
     ...(outcomes.some(({ kind, outcome }) => kind !== 'opted-out' && outcome !== 'reboots')
       ? [`Not all instances survive the loss of their host: see "${INSTANCES_HEADING}".`]
       : []),
-    ...(verbose ? [] : ['Why each cell says what it says: --verbose, or --html FILE for a page to click through.']),
+    ...(verbose ? [] : ['For the reason of each result, use --verbose or --html FILE.']),
   ].join('\n');
 }
 
@@ -63,8 +63,8 @@ function matrix(report: SimulationReport, style: Style): string {
   const head = ['fails', ...report.capabilities.map(columnName)];
   const [names = '', ...lines] = table([head, ...rows]).split('\n');
   return [
-    style.bold('What each single failure costs, the worst first'),
-    'down: until it is repaired. Seconds, minutes: for about so long some requests, or all, wait or fail. \u00b7: nobody notices.',
+    style.bold('Effect of each single failure, worst first'),
+    'down: until it is repaired. A time: some or all requests wait or fail for about that long. \u00b7: no effect.',
     '',
     style.bold(names),
     ...lines.map((line) => line.replaceAll(/(\d+(?:\.\d+)? % )?down/g, (cell) => style.red(cell))),
@@ -110,7 +110,7 @@ function reasonText(because: Because): string {
 }
 
 function points({ singlePointsOfFailure: all }: SimulationReport, style: Style): string {
-  if (all.length === 0) return style.green('No single failure takes anything down for everybody.');
+  if (all.length === 0) return style.green('No single point of failure.');
   const rows = all.map(({ element, capabilities }) => [`  ${element}`, capabilities.join(', ')]);
   return `${style.bold('Single points of failure')}\n${table(rows)}`;
 }
@@ -121,7 +121,7 @@ function promises({ brokenPromises: all }: SimulationReport, style: Style): stri
     const label = severity === 'critical' ? style.red('broken:') : style.yellow('at risk:');
     return `  ${label} ${message}\n    ${remediation}`;
   });
-  return `${style.bold('Promises')}\n${lines.join('\n')}`;
+  return `${style.bold('Availability targets')}\n${lines.join('\n')}`;
 }
 
 function instances(report: SimulationReport, style: Style): string {
@@ -153,7 +153,7 @@ function estimate({ availability, failures, capabilities }: SimulationReport, st
   });
   const note = failures === 1 ? ' (single failures only; --failures 2 adds pairs)' : '';
   return [
-    style.bold(`Expected time without it per year${note}`),
+    style.bold(`Expected downtime per year${note}`),
     table([['', 'expected', 'low to high', 'most of it'], ...rows]),
   ].join('\n');
 }
@@ -165,7 +165,7 @@ function capacity({ capacity: all }: SimulationReport, style: Style): string {
     `${left} of ${computeHosts} compute hosts left`,
     left === 0 ? 'nothing can hold the instances' : `fill them to ${percent(fillAtMost)} at most`,
   ]);
-  return `${style.bold('Room for the instances after a failure (hosts of equal size)')}\n${table(rows)}`;
+  return `${style.bold('Capacity for instances after a failure (hosts of equal size)')}\n${table(rows)}`;
 }
 
 function assumptions({ assumptions: all }: SimulationReport, style: Style): string {

@@ -27,7 +27,7 @@ export async function awaitHealthy(
     deadlineMs: seconds * 1000,
     periodMs: PERIOD_MS,
     ...(signal === undefined ? {} : { signal }),
-    what: 'all health checks to be green',
+    what: 'all health checks to pass',
     hint: '`hastack status` shows the failing checks; fix them, then run the same command again',
     probe: async (over) => {
       const results = await look(signal);

@@ -195,7 +195,7 @@ function required<T>(value: T | undefined, what: string): T {
   if (value !== undefined) return value;
   throw new HastackError({
     code: 'spec-invalid',
-    message: `the cluster has not ${what}`,
+    message: `the cluster lacks ${what}`,
     hint: 'run `hastack check` on the spec; it says which line is missing',
   });
 }

@@ -96,7 +96,7 @@ function everyLoss(evaluator: Evaluator, index: number, hit: readonly SingleResu
 }
 
 function remedyOf(advice: readonly (string | undefined)[]): string {
-  const all = [...new Set(advice.filter((each) => each !== undefined)), 'or do not promise it'].join('; ');
+  const all = [...new Set(advice.filter((each) => each !== undefined)), 'or relax the target'].join('; ');
   return `${all.charAt(0).toUpperCase()}${all.slice(1)}.`;
 }
 
@@ -107,7 +107,7 @@ function messageOf(
 ): string {
   const name = hit[0]?.element.name ?? '';
   const others = hit.length > 1 ? ` (and ${plural(hit.length - 1, 'more failure')} like it)` : '';
-  const promise = `The tier ${tier.name} promises ${capability} to survive the loss of a ${kind} within ${formatDuration(tier.withinSeconds)}`;
+  const promise = `The tier ${tier.name} requires ${capability} to survive the loss of a ${kind} within ${formatDuration(tier.withinSeconds)}`;
   const because = effect.because[0]?.name ?? '';
   if (effect.state === 'down') {
     const part = effect.part === undefined ? '' : ` for ${effect.part.what}`;

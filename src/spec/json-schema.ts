@@ -19,7 +19,7 @@ export function specJsonSchema(): Node {
   return {
     ...tidied(schema),
     title: 'hastack cluster',
-    description: 'An OpenStack cluster: hosts, networks, promises.',
+    description: 'An OpenStack cluster: hosts, networks, services, availability targets.',
   };
 }
 

@@ -227,7 +227,7 @@ const CASES: readonly Case[] = [
     text: change('hosts:', 'networks: {}\nhosts:'),
     at: '4:1',
     rule: 'spec.duplicate-key',
-    says: 'networks stands in line 2 already.',
+    says: 'networks is already in line 2.',
     write: 'Keep one',
   },
   {

@@ -38,7 +38,7 @@ export function strayMistake(strays: readonly Stray[], lineOf: (offset: number) 
   if (character.search(CURLY) === 0)
     return {
       offset,
-      message: `${character} is no quote of YAML.${others}`,
+      message: `${character} is not a YAML quote character.${others}`,
       remediation: 'Type straight quotes: "..."',
     };
   const { name, isSpace } = unseenAs(character);

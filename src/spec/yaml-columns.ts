@@ -69,7 +69,7 @@ function betweenLevels({ lines, at, levels }: Between): Mistake | undefined {
   if (before?.open === true && before.indent === neighbour.indent) {
     return {
       offset: neighbour.offset,
-      message: `${neighbour.key} stands beside ${before.key}, and not below it.`,
+      message: `${neighbour.key} is indented like ${before.key}, not below it.`,
       remediation: `Write ${plural(line.indent, 'space')} before ${neighbour.key}, as before ${line.key}.`,
     };
   }

@@ -142,7 +142,7 @@ function strayComma({ text, start, error }: Place): Mistake | undefined {
   if (error.code !== 'UNEXPECTED_TOKEN' || text.charAt(start) !== ',') return undefined;
   return {
     offset: start,
-    message: 'This comma parts nothing.',
+    message: 'This comma separates nothing.',
     remediation: 'Remove it: commas stand between the entries in { } and [ ].',
   };
 }

@@ -186,7 +186,7 @@ function twiceFinding(document: Document, { pos: [offset] }: YAMLError, locate: 
       return visit.BREAK;
     },
   });
-  const message = `${name} stands in line ${locate.offset(first).line ?? 1} already.`;
+  const message = `${name} is already in line ${locate.offset(first).line ?? 1}.`;
   const hint = 'Keep one of them, or give the other another name.';
   return { ...yamlFinding(message, hint, locate.offset(offset)), rule: 'spec.duplicate-key' };
 }

@@ -314,7 +314,7 @@ describe('a power cut of all hosts', () => {
     const said = applied.failures.map(({ message, hint }) => `${message}\n${hint}`).join('\n');
     say(said);
     expect(applied.code).toBe(4);
-    expect(said).toMatch(/galera runs nowhere, but there is data/);
+    expect(said).toMatch(/galera runs nowhere, but there is existing data/);
     expect(said).toMatch(/hastack recover/);
     expect(await state()).toEqual(before);
     for (const host of HOSTS)

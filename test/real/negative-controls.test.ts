@@ -126,7 +126,7 @@ describe('a drill that has switched a host off', () => {
       const anyOff = async () => (await Promise.all(HOSTS.map(async (host) => isOn(lab, host)))).includes(false);
       await until('a host is off', 240, anyOff);
       const { code, stderr } = await cluster.cli(['drill', '--lab', '--yes', 'haproxy-killed']);
-      expect([code, stderr]).toEqual([5, expect.stringContaining('is at work on this cluster (drill')]);
+      expect([code, stderr]).toEqual([5, expect.stringContaining('holds the lock of this cluster (drill')]);
       expect((await drilling).code).toBe(0);
       expect([...(await cluster.onAll(`ls ${LOCK_DIRECTORY}`)).values()]).toEqual(HOSTS.map(() => 'guard\n'));
     },

@@ -64,7 +64,7 @@ attrd_updater --name 'fail-count-memcached#monitor_20000' --update INFINITY`,
     );
     const { failed, fencing } = await overview();
     expect(failed).toContainEqual(expect.objectContaining({ resource: 'memcached', host: goes }));
-    expect(fencing.lacks).toContain(`fence-${goes} is told to stay stopped`);
+    expect(fencing.lacks).toContain(`fence-${goes} is disabled`);
     const report = await json<RecoverReport>('recover');
     expect(report).toMatchObject({ state: 'repaired', left: [] });
     expect(report.steps.map(({ does }) => does).join('\n')).toMatch(/try memcached on[^]*start fence-/);
@@ -131,7 +131,7 @@ systemctl stop test-slow test-names; systemctl reset-failed 'test-*'; rm test-wa
     const { left } = await json<RecoverReport>('recover', '--dry-run');
     await on(stays, `cibadmin --delete --xpath "//primitive[@id='fence-${goes}']/meta_attributes"`);
     expect(steps[0]?.does).toBe(`tell Pacemaker that ${goes} is off`);
-    expect(left.join('\n')).toContain(`Pacemaker cannot switch ${goes} off`);
+    expect(left.join('\n')).toContain(`Pacemaker cannot fence ${goes}`);
     await seenAs('online="true" .*unclean="false"');
     await healthy();
     expect((await overview()).fencing).toMatchObject({

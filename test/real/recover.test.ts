@@ -76,10 +76,10 @@ describe('a primary component that only this machine cannot reach', () => {
     await cluster.on('ctl1', 'systemctl stop mariadb');
     const { code, report } = await cluster.recover();
     expect([code, report.state]).toEqual([1, 'refused']);
-    expect(report.left.join('\n')).toMatch(/a primary component lives on ctl\d: ctl1 reaches it/);
+    expect(report.left.join('\n')).toMatch(/a Primary component is running on ctl\d: ctl1 reaches it/);
     const insisted = await cluster.recover('--without', 'ctl2', '--without', 'ctl3');
     expect([insisted.code, insisted.report.state]).toEqual([1, 'refused']);
-    expect(insisted.report.left.join('\n')).toMatch(/switch it off/);
+    expect(insisted.report.left.join('\n')).toMatch(/power it off/);
     expect(await mariadbOn('ctl1')).toBe('inactive');
     await Promise.all(away.map((host) => cluster.on(host, 'nft delete table inet proof')));
     expect((await cluster.recover()).report.state).toBe('repaired');

@@ -128,7 +128,7 @@ describe('a firewall that leaves the operator out', () => {
     expect(failures).toHaveLength(1);
     expect(failures[0]?.message).toMatch(
       new RegExp(
-        `^${host}: no new ssh connection came through after the change of nftables:inet:hastack \\(.*\\)\\. The host has taken the change back and can be reached again\\. No other host has got this change\\.$`,
+        `^${host}: no new ssh connection came through after the change of nftables:inet:hastack \\(.*\\)\\. The host has rolled the change back and is reachable again\\. No other host received this change\\.$`,
       ),
     );
     expect(await withRules()).toEqual([]);

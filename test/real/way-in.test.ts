@@ -112,7 +112,7 @@ systemctl enable ssh; systemctl restart ssh`);
     const { ok, failures } = await ended;
     expect([ok, failures.length]).toEqual([false, 1]);
     expect(failures[0]?.message).toMatch(
-      /^one: no new ssh connection came through after the change of nftables:inet:hastack \(.*\)\. The host has taken the change back and can be reached again\. No other host has got this change\.$/s,
+      /^one: no new ssh connection came through after the change of nftables:inet:hastack \(.*\)\. The host has rolled the change back and is reachable again\. No other host received this change\.$/s,
     );
   });
 

@@ -200,7 +200,7 @@ describe('nothing is changed', () => {
     ['the operator declines', () => 0, { confirm: async () => Promise.reject(new Error('declined')) }, /declined/],
     ['the cluster is not healthy', (cloud) => (cloud.healthy = false), {}, /health checks/],
     ['another host is away', () => 0, { away: ['srv4'] }, /srv4/],
-    ['it does not answer', () => 0, { away: ['srv1'] }, /say --is-off/],
+    ['it does not answer', () => 0, { away: ['srv1'] }, /add --is-off/],
     ['it answers, but is said to be off', () => 0, { isOff: true }, /not off/],
     ['its BMC contradicts', () => 0, { ...off, power: 'on' }, /BMC says that it is on/],
     ['it is off with instances', () => 0, off, /has 2 instances.*evacuate/],

@@ -12,7 +12,7 @@ export const runCommand = command<NoFlags, [string]>({
   brief: 'Back up everything now',
   usage: '[--lab] [SPEC]',
   description: [
-    'Does what a scheduled run does, including retention, but no proofs. Guests are frozen or paused for a moment.',
+    'Does what a scheduled run does, including retention, but no restore tests. Guests are frozen or paused for a moment.',
     'Exits 1 when anything failed, and 5 while another run is under way.',
   ].join('\n'),
   examples: [{ command: 'hastack backups run', does: 'after the first apply, or before a risky change' }],
@@ -26,11 +26,11 @@ export const proveCommand = command<{ readonly instance?: string }, [string]>({
   usage: '[--instance NAME] [--lab] [SPEC]',
   description: [
     'Waits up to ten minutes for the guest agent, a login prompt or an open port, then deletes the copy.',
-    'Exits 1 when the backup is damaged or the guest shows no life.',
+    'Exits 1 when the backup is damaged or the guest does not respond.',
   ].join('\n'),
   examples: [{ command: 'hastack backups prove --instance web', does: 'its newest backup' }],
   uses: ['lab', 'state'],
-  flags: { instance: word('NAME', 'Its name or id; the one whose turn it is unless given') },
+  flags: { instance: word('NAME', 'Its name or id; the one that has waited longest unless given') },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: async (call, spec) => runJob(call, spec, { command: 'prove', request: { instance: call.flags.instance } }),
 });

@@ -7,7 +7,7 @@ import { specArgument } from '../spec-argument.ts';
 import { withBackups } from './jobs.ts';
 
 export const statusCommand = command<NoFlags, [string]>({
-  brief: "Show the age of each instance's last backup and proof",
+  brief: "Show the age of each instance's last backup and restore test",
   usage: '[--lab] [SPEC]',
   description: [
     'Also lists what failed and what is not covered. It reads the database, not the repository.',

@@ -5,7 +5,7 @@ import { listCommand, statusCommand } from './look.ts';
 import { restoreCommand } from './restore.ts';
 
 export const backupsRoutes = commandMap({
-  brief: 'Scheduled backups of instances and volumes: show, take, prove, restore',
+  brief: 'List, take, test and restore scheduled backups of instances and volumes',
   groups: {
     COMMANDS: {
       status: statusCommand,

@@ -19,7 +19,7 @@ export const cloudExportCommand = command<ExportFlags, [string]>({
 "image data are not exported; other omissions are listed. `hastack apply --cloud FILE` creates the resources in",
 "another cloud. The format is that of `cloud:` in a spec."].join('\n'),
   examples: [
-    { command: 'hastack cloud export --os-cloud old -o old.yaml', does: 'from a cloud that others deployed' },
+    { command: 'hastack cloud export --os-cloud old -o old.yaml', does: 'from a cloud deployed by another tool' },
     { command: 'hastack cloud export', does: 'prints that of ./cluster.yaml' },
   ],
   uses: ['lab', 'state'],

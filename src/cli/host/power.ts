@@ -59,6 +59,6 @@ async function confirmCut({ flags, world }: Call<NoFlags>, host: string): Promis
   throw new HastackError({
     code: 'refused',
     message: `the power of ${host} would be cut; nothing was done`,
-    hint: 'when it is meant, say yes, or add --yes',
+    hint: 'confirm, or add --yes',
   });
 }

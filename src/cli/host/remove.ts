@@ -20,7 +20,7 @@ interface RemoveFlags {
 }
 
 export const hostRemoveCommand = command<RemoveFlags, [string, string]>({
-  brief: 'Drain a host and take it out of the cluster for good',
+  brief: 'Drain a host and take it out of the cluster permanently',
   usage: '[--is-off] [--yes] [--lab] HOST [SPEC]',
   description: [
     'Run it while the spec still names the host, and delete the host from the spec afterwards. The command shows its',
@@ -94,11 +94,11 @@ export function confirmHostRemoval(
     if (flags.yes || flags.lab || !world.interactive || flags.json) {
       for (const message of lines) emit({ event: 'note', message });
       if (flags.yes || flags.lab) return;
-      throw refused(`${host} would be removed`, 'when it is meant, say --yes');
+      throw refused(`${host} would be removed`, 'to proceed, add --yes');
     }
     const yes = await question.around(async () => {
       world.stdout.write(`${lines.join('\n')}\nThen the other hosts are changed:\n${await planText(plan, color)}`);
-      return question.ask(`Remove ${host} from the cluster, for good?`);
+      return question.ask(`Remove ${host} from the cluster, permanently?`);
     });
     if (!yes) throw refused('nothing was changed', 'run it again when you are ready');
   };

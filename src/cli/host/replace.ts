@@ -62,13 +62,13 @@ export function confirmReplacement(
     const asks = world.interactive && !flags.json && !flags.yes;
     const open = doubt !== undefined && !flags.oldIsOff && !flags.lab;
     if (open && !asks)
-      throw refused(doubt, `make sure that the old ${host} is off and cannot start again, then say --old-is-off`);
+      throw refused(doubt, `make sure that the old ${host} is off and cannot start again, then add --old-is-off`);
     if (flags.yes || flags.lab) return;
-    if (!asks) throw refused(`${host} would be replaced`, 'when it is meant, say --yes');
+    if (!asks) throw refused(`${host} would be replaced`, 'to proceed, add --yes');
     const yes = await question.around(async () => {
       world.stdout.write(await replacementText(replacement, color));
-      if (open && !(await question.ask(`${capital(doubt)}. Is the old ${host} off for good?`))) return false;
-      return question.ask(`Put the new ${host} in the place of the old one?`);
+      if (open && !(await question.ask(`${capital(doubt)}. Is the old ${host} permanently off?`))) return false;
+      return question.ask(`Replace the old ${host} with the new one?`);
     });
     if (!yes) throw refused('nothing was changed', 'run it again when you are ready');
   };

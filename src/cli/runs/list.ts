@@ -21,11 +21,11 @@ export const runsListCommand = command<ListFlags, [string]>({
     'The newest 20 runs from this machine that changed or used the cluster. Journals are kept for 90 days, at least 100 of them.',
   examples: [
     { command: 'hastack runs', does: 'the newest 20' },
-    { command: 'hastack runs show last', does: 'all about the newest' },
+    { command: 'hastack runs show last', does: 'details of the newest run' },
     { command: 'hastack runs --all --json', does: 'every run, for scripts' },
   ],
   uses: ['lab', 'state'],
-  flags: { all: toggle('All that are kept, also those of early versions that only looked at the cluster') },
+  flags: { all: toggle('List all stored runs, including read-only runs of early versions') },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: list,
 });

@@ -4,12 +4,12 @@ import { runsListCommand } from './list.ts';
 import { runsShowCommand } from './show.ts';
 
 export const runsRoutes = commandMap({
-  brief: 'Earlier runs: what they did, when, and why they failed',
+  brief: 'Show the history of runs, with their changes and errors',
   description: 'Without a command: the list.',
   groups: { COMMANDS: { list: runsListCommand, show: runsShowCommand } },
   usual: 'list',
   examples: [
     { command: 'hastack runs', does: 'the newest 20' },
-    { command: 'hastack runs show', does: 'all about the newest' },
+    { command: 'hastack runs show', does: 'details of the newest run' },
   ],
 });

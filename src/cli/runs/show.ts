@@ -16,7 +16,7 @@ const LAST = 'last';
 const runArgument = {
   parse: (text: string) => text,
   placeholder: 'ID',
-  brief: 'Its id, the beginning of it, or `last`',
+  brief: 'A run id, a prefix of one, or `last`',
   default: LAST,
   proposeCompletions: proposeRuns,
 } as const;

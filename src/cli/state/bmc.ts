@@ -46,15 +46,15 @@ function boardsText(boards: readonly BoardLogIn[]): string {
   return boards
     .map(({ host, address, kept, detail, right, hint }) =>
       kept && right !== undefined
-        ? `${host}  ${address}  kept; the host is ${detail.toLowerCase()}; ${rightText(right)}\n`
+        ? `${host}  ${address}  stored; the host is ${detail.toLowerCase()}; ${rightText(right)}\n`
         : `${host}  ${address}  NOT kept: ${detail}\n${hint === undefined ? '' : `  ${hint}\n`}`,
     )
     .join('');
 }
 
 function rightText({ granted, why }: PowerRight): string {
-  if (granted === 'yes') return `we may switch it (${why})`;
-  return granted === 'no' ? `we may NOT switch it: ${why}` : `whether we may switch it is not proved: ${why}`;
+  if (granted === 'yes') return `power control is allowed (${why})`;
+  return granted === 'no' ? `power control is NOT allowed: ${why}` : `power control is unverified: ${why}`;
 }
 
 async function boardPassword({ world }: Call<NoFlags>): Promise<string> {
@@ -69,7 +69,7 @@ async function boardPassword({ world }: Call<NoFlags>): Promise<string> {
 
 async function askTrust({ flags, world }: Call<NoFlags>, boards: readonly UnknownBoard[]): Promise<void> {
   const list = boards.map(({ host, address, fingerprint256 }) => `  ${host}  ${address}  ${fingerprint256}\n`).join('');
-  world.stderr.write(`No authority that this machine knows signed the certificates of:\n${list}`);
+  world.stderr.write(`No CA that this machine trusts signed the certificates of:\n${list}`);
   if (flags.yes) return;
   if (world.interactive) {
     const { confirm } = await import('@clack/prompts');
@@ -77,7 +77,7 @@ async function askTrust({ flags, world }: Call<NoFlags>, boards: readonly Unknow
   }
   throw new HastackError({
     code: 'refused',
-    message: 'the BMC certificates were not confirmed; nothing was kept',
+    message: 'the BMC certificates were not confirmed; nothing was stored',
     hint: 'Compare them with those in the web interfaces of the BMCs, then say yes, or add --yes.',
   });
 }

@@ -4,6 +4,6 @@ import { stateBmcCommand } from './bmc.ts';
 import { statePullCommand } from './pull.ts';
 
 export const stateRoutes = commandMap({
-  brief: "The operator's own state: secrets, keys, journal",
+  brief: 'Store BMC passwords, or recover the state directory',
   groups: { COMMANDS: { bmc: stateBmcCommand, pull: statePullCommand } },
 });

@@ -177,7 +177,7 @@ function purge(found: Osds): RecoveryVerdict {
   const own = hosts.get(host);
   if (own === undefined) return DONE;
   const up = own.find(({ status }) => status === 'up');
-  if (up !== undefined) return { kind: 'wait', reason: `Ceph still hears of ${up.name}` };
+  if (up !== undefined) return { kind: 'wait', reason: `Ceph still sees ${up.name}` };
   const commands = [...own.map(({ id }) => sh`ask osd purge ${id}`), sh`ask osd crush remove ${host}`];
   const does = `remove ${[...own.map(({ name }) => name), `the host ${host}`].join(', ')} from Ceph's map`;
   const script = { text: `set -e\n${ASK}\n${commands.join('\n')}`, timeout: 45 * commands.length };

@@ -128,7 +128,7 @@ describe('OSDs of a storage host whose disks are gone', () => {
     const groups = { 'active+undersized+degraded': 96 };
     expect(told({ groups }, 'held 4\nheld 5\n')).toBe('nothing');
     expect(told({ groups, osds: [[4, 'up']] })).toMatch(/^wait/);
-    expect(told({ groups, osds: [[4, 'up']] }, '', 40)).toMatch(/^refuse: Ceph hears of osd.4/);
+    expect(told({ groups, osds: [[4, 'up']] }, '', 40)).toMatch(/^refuse: Ceph still sees osd.4/);
     expect(told({ groups, osds: [] })).toBe('nothing');
     expect(told(undefined)).toMatch(/^refuse: no Ceph monitor/);
     expect(told({ groups: {} }, '', 39)).toMatch(/^wait.*no Ceph manager answers/);

@@ -78,7 +78,7 @@ function movedDisks(old: OsdMap['kept'], disks: OsdMap['disks']): readonly Moved
 
 function alive(lost: string, old: OsdMap['kept'], waited: number): RecoveryVerdict | undefined {
   if (old.every(({ up }) => !up)) return undefined;
-  const reason = `Ceph hears of ${namesOf(old.map(({ id }) => id))} on the lost ${lost}`;
+  const reason = `Ceph still sees ${namesOf(old.map(({ id }) => id))} on the lost ${lost}`;
   if (waited < SETTLE_SECONDS) return { kind: 'wait', reason };
   return { kind: 'refuse', reason, hint: `switch the old ${lost} off and run it again` };
 }

@@ -107,12 +107,12 @@ describe('a pair', () => {
     [
       'without a majority',
       last({ cluster: cluster({ ...WELL, quorate: false }) }),
-      ['refuse: Pacemaker has no majority: it starts nothing'],
+      ['refuse: Pacemaker has no quorum: it starts nothing'],
     ],
     [
       'whose lost server cannot be switched off',
       last({ cluster: cluster({ ...NOT_MOUNTED, unclean: ['srv2'] }) }),
-      ['refuse: Pacemaker cannot switch srv2 off, and starts nothing in its place'],
+      ['refuse: Pacemaker cannot fence srv2, so nothing fails over'],
     ],
     [
       'whose lost server is given up',
@@ -128,7 +128,7 @@ describe('a pair', () => {
     [
       'whose lost server answers us, and not the cluster',
       both({ cluster: cluster({ ...NOT_MOUNTED, unclean: ['srv2'] }) }),
-      ['refuse: Pacemaker cannot switch srv2 off, and starts nothing in its place'],
+      ['refuse: Pacemaker cannot fence srv2, so nothing fails over'],
     ],
     [
       'of which the one came back that may have less',
@@ -155,13 +155,13 @@ describe('a pair', () => {
     [
       'whose survivor holds the fence constraint',
       last({ newest: 'srv1', cluster: cluster(NOT_MOUNTED) }),
-      ['srv1 have Pacemaker try again to mount the mirrored file system'],
+      ['srv1 have Pacemaker try again to mount the DRBD file system'],
       { without: ['srv2'] },
     ],
     [
       'whose primary is suspended without quorum',
       last({ suspended: true, cluster: cluster({ ...WELL, quorate: false }) }),
-      ['refuse: Pacemaker has no majority: it starts nothing'],
+      ['refuse: Pacemaker has no quorum: it starts nothing'],
     ],
     [
       'whose suspended primary is told that the peer is off',
@@ -183,7 +183,7 @@ describe('a pair', () => {
     [
       'whose Pacemaker has given up mounting',
       both({ cluster: cluster(NOT_MOUNTED) }),
-      ['srv1 have Pacemaker try again to mount the mirrored file system'],
+      ['srv1 have Pacemaker try again to mount the DRBD file system'],
     ],
     [
       'whose database was left stopped',
@@ -212,7 +212,7 @@ describe('a pair', () => {
     [
       'whose database is to be left alone',
       both({ cluster: cluster({ ...WELL, mariadb: { ...down, managed: false } }) }),
-      ['refuse: Pacemaker is told to leave mariadb alone'],
+      ['refuse: mariadb is unmanaged in Pacemaker'],
     ],
   ];
   it.each(situations.map(([name, ...rest]) => [name, rest] as const))('%s', (_name, [views, expected, options]) => {
@@ -247,7 +247,7 @@ describe('a blank server in the place of a lost one', () => {
     ['is told of first', [other(alone), blank], 'keep the mirror off srv2 until it is deployed'],
     ['is deployed then', [other(alone, ['srv2']), blank], undefined],
     ['goes on being filled', [other({ ...up, connection: 'SyncSource' }), read('srv2', server({}))], undefined],
-    ['is refused while the old one lives', [other(up), blank], /^the old srv2 still mirrors/],
+    ['is refused while the old one lives', [other(up), blank], /^the old srv2 is still replicating/],
     ['is refused when the other has less', [other({ ...alone, disk: 'Consistent' }), blank], /its disk is Consistent$/],
     [
       'is refused when the other is stale',

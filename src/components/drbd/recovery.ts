@@ -62,7 +62,7 @@ export function decideMirror(
   if (unclean !== undefined) return notKnownToBeOff(unclean, { seen, views, options });
   if (cluster.maintenance) {
     return refuse(
-      'Pacemaker is told to leave everything alone (maintenance-mode)',
+      'Pacemaker is in maintenance mode (maintenance-mode)',
       'crm_attribute --name maintenance-mode --delete',
     );
   }
@@ -91,9 +91,9 @@ function withoutQuorum({ seen, views, options }: Situation): RecoveryVerdict {
   const resume =
     lost === undefined ? '' : `. To resume writes now, power ${lost} off and run \`hastack recover --without ${lost}\``;
   return (
-    waits(options, 'majority', 'Pacemaker has no majority yet') ??
+    waits(options, 'majority', 'Pacemaker has no quorum yet') ??
     refuse(
-      'Pacemaker has no majority: it starts nothing',
+      'Pacemaker has no quorum: it starts nothing',
       `bring the other server or the quorum device back: one is enough${resume}`,
     )
   );
@@ -115,12 +115,12 @@ function notKnownToBeOff(lost: string, { seen, views, options }: Situation): Rec
     };
   }
   return (
-    waits(options, 'fencing', `Pacemaker has not switched ${lost} off yet`) ??
+    waits(options, 'fencing', `Pacemaker has not fenced ${lost} yet`) ??
     (known
       ? one(confirm)
       : refuse(
-          `Pacemaker cannot switch ${lost} off, and starts nothing in its place`,
-          `switch it off by hand, then \`hastack recover --without ${lost}\``,
+          `Pacemaker cannot fence ${lost}, so nothing fails over`,
+          `power it off by hand, then \`hastack recover --without ${lost}\``,
         ))
   );
 }
@@ -134,10 +134,10 @@ function notMounted({ seen, views, options }: Situation): RecoveryVerdict {
   const stale = seen.view.newest === away;
   if (away === undefined || disk === undefined || (disk === 'UpToDate' && !stale)) {
     return (
-      waits(options, 'mount', 'Pacemaker mounts the mirrored file system') ??
+      waits(options, 'mount', 'Pacemaker mounts the DRBD file system') ??
       one({
         host: seen.host,
-        does: 'have Pacemaker try again to mount the mirrored file system',
+        does: 'have Pacemaker try again to mount the DRBD file system',
         script: { timeout: 60, text: 'timeout 50 crm_resource --cleanup >/dev/null' },
       })
     );
@@ -192,7 +192,7 @@ function startUnits(units: readonly Unit[], { seen, cluster, read, options }: Mo
   if (unmanaged !== undefined) {
     const id = resourceId(unmanaged.unit);
     return refuse(
-      `Pacemaker is told to leave ${unmanaged.unit} alone`,
+      `${unmanaged.unit} is unmanaged in Pacemaker`,
       `crm_resource --resource ${id} --meta --delete-parameter is-managed`,
     );
   }

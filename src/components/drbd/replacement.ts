@@ -68,8 +68,8 @@ export function mayReplace(views: readonly HostView<ReplacementEvidence>[], host
   if (drbd.connection === 'Connected' && !begun) {
     return {
       kind: 'refuse',
-      reason: `the old ${host} still mirrors what ${other.host} writes`,
-      hint: 'switch it off: two servers with one name cannot be told apart',
+      reason: `the old ${host} is still replicating from ${other.host}`,
+      hint: 'power it off: two servers with one name cannot be told apart',
     };
   }
   if (begun || other.view.keptOff.includes(host)) return { kind: 'nothing-to-do', left: [] };

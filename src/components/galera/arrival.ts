@@ -58,6 +58,6 @@ export function getsOn(arrival: Arrival | undefined): boolean {
 export function describeArrival({ idle, copied }: Arrival, ofKiB?: number): string {
   const gib = (kib: number): string => (kib / 1024 / 1024).toFixed(1);
   const still = idle < 30 ? '' : `; nothing was written for ${idle} s`;
-  if (copied === undefined) return `is being taken in${still}`;
-  return `takes a full copy: ${gib(copied)} ${ofKiB === undefined ? '' : `of ${gib(ofKiB)} `}GiB${still}`;
+  if (copied === undefined) return `is joining${still}`;
+  return `receives a state transfer (SST): ${gib(copied)} ${ofKiB === undefined ? '' : `of ${gib(ofKiB)} `}GiB${still}`;
 }

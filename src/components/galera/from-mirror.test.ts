@@ -39,8 +39,8 @@ describe('Galera on what was a pair', () => {
     ['the mirror is mounted nowhere', [PAIR, PAIR, ''], /an empty Galera would take their place/],
     ['only a copy tells of it', [COPY, '', ''], /an empty Galera would take their place/],
     ['a server is away', ['mirror has them', undefined, ''], /srv2 cannot be read/],
-    ['it has run before', [`${GIVEN}\n${COPY}\n${LIVED}`, '', ''], /data of an earlier life on srv1/],
-    ['the new server has databases', ['mirror has them', PAIR, 'database shop'], /data of an earlier life on srv3/],
+    ['it has run before', [`${GIVEN}\n${COPY}\n${LIVED}`, '', ''], /existing data on srv1/],
+    ['the new server has databases', ['mirror has them', PAIR, 'database shop'], /existing data on srv3/],
   ])('does not begin when %s', (_name, outputs, reason) => {
     expect(moveOf(outputs)).toMatchObject({ kind: 'refuse', reason: expect.stringMatching(reason) as string });
   });

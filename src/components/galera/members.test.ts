@@ -39,12 +39,16 @@ describe('what a Galera member says of itself', () => {
     {
       name: 'receives a full copy, which gets on',
       output: 'unit activating\nstatus \narrival 2 3145728\n',
-      expected: { running: false, getsOn: true, detail: 'takes a full copy: 3.0 GiB' },
+      expected: { running: false, getsOn: true, detail: 'receives a state transfer (SST): 3.0 GiB' },
     },
     {
       name: 'receives a full copy, which is stuck',
       output: 'unit activating\nstatus \narrival 4000 3145728\n',
-      expected: { running: false, getsOn: false, detail: 'takes a full copy: 3.0 GiB; nothing was written for 4000 s' },
+      expected: {
+        running: false,
+        getsOn: false,
+        detail: 'receives a state transfer (SST): 3.0 GiB; nothing was written for 4000 s',
+      },
     },
   ])('$name', ({ output, expected }) => {
     expect(parseMember(output)).toMatchObject(expected);

@@ -49,7 +49,7 @@ describe('after a total outage', () => {
 
   it('refuses when a position is neither in grastate.dat nor told by InnoDB', () => {
     const mute = { ...stopped(0), recovered: 'failed' as const };
-    expect(told(decide(read(stopped(1), stopped(2), mute)))[0]).toMatch(/refuse: the position of ctl3 cannot be read/);
+    expect(told(decide(read(stopped(1), stopped(2), mute)))[0]).toMatch(/refuse: the seqno of ctl3 cannot be read/);
     expect(told(decide(read(stopped(1), stopped(2), mute), ['ctl3']))[0]).toBe(`ctl2 ${FRESH}`);
   });
 
@@ -89,8 +89,8 @@ describe('a member that is missing', () => {
   const two = read(stopped(100), stopped(200));
 
   it.each([
-    { power: 'unknown' as const, expected: /may be alive.*no board tells/ },
-    { power: 'on' as const, expected: /may be alive.*its board says it is on/ },
+    { power: 'unknown' as const, expected: /may be alive.*no BMC reports/ },
+    { power: 'on' as const, expected: /may be alive.*its BMC reports power on/ },
     { power: 'off' as const, expected: /could not be read and may hold later transactions/ },
   ])('is waited for: power $power', ({ power, expected }) => {
     const verdict = decide([...two, away('ctl3', power)]);
@@ -157,7 +157,7 @@ describe('members that run without a primary component', () => {
   it('on a host that was given up and that peers reach stop everything: it may serve', () => {
     const sees = stopped(5, A, { livePeers: ['10.0.0.3'] });
     expect(told(decide([...read(sees, stopped(4)), away('ctl3', 'unknown')], ['ctl3']))[0]).toMatch(
-      /refuse: ctl3 is given up, but its MariaDB runs: ctl1 reaches it/,
+      /refuse: ctl3 is excluded by --without, but its MariaDB runs: ctl1 reaches it/,
     );
   });
 });

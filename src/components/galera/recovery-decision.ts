@@ -57,8 +57,8 @@ function livingGivenUp(
     if (witness === undefined) continue;
     return {
       kind: 'refuse',
-      reason: `${host} is given up, but its MariaDB runs: ${witness.host} reaches it`,
-      hint: `switch ${host} off and run it again; or mend the way from here to ${host}`,
+      reason: `${host} is excluded by --without, but its MariaDB runs: ${witness.host} reaches it`,
+      hint: `power ${host} off and run it again, or restore the network path to ${host}`,
     };
   }
   return undefined;
@@ -72,8 +72,8 @@ function hiddenPrimary({ addresses }: GaleraMembers, read: readonly Read[]): Rec
   const where = [...addresses].find(([, address]) => address === first.address)?.[0] ?? first.address;
   return {
     kind: 'refuse',
-    reason: `a primary component lives on ${where}: ${first.host} reaches it, this machine does not`,
-    hint: `mend the way from here to ${where}; the others join it by themselves`,
+    reason: `a Primary component is running on ${where}: ${first.host} reaches it, this machine does not`,
+    hint: `restore the network path to ${where}; the others rejoin automatically`,
   };
 }
 
@@ -85,13 +85,13 @@ function unknownLife(views: readonly View[], { without }: RecoveryOptions): Reco
   return {
     kind: 'refuse',
     reason: `${names} cannot be reached and may be alive with a primary component (${alive.map(lifeText).join('; ')})`,
-    hint: `bring ${names} back; or make sure it is off, then give up what only it holds: --without ${first.host}`,
+    hint: `bring ${names} back; or make sure it is off, then discard the data that only it holds: --without ${first.host}`,
   };
 }
 
 function lifeText(view: View): string {
   if (view.read) return '';
-  return `${view.reason}; ${view.power === 'on' ? 'its board says it is on' : 'no board tells whether it is on'}`;
+  return `${view.reason}; ${view.power === 'on' ? 'its BMC reports power on' : 'no BMC reports its power state'}`;
 }
 
 function unreadMember(views: readonly View[], { without }: RecoveryOptions): RecoveryVerdict | undefined {
@@ -103,7 +103,7 @@ function unreadMember(views: readonly View[], { without }: RecoveryOptions): Rec
   return {
     kind: 'refuse',
     reason: `${names} could not be read and may hold later transactions than the others`,
-    hint: `switch ${names} on and run it again; or lose what only it holds: --without ${first.host}`,
+    hint: `power ${names} on and run it again, or discard the data that only it holds: --without ${first.host}`,
   };
 }
 
@@ -169,8 +169,8 @@ function unreadable(hosts: readonly string[]): RecoveryVerdict {
   const names = hosts.join(', ');
   return {
     kind: 'refuse',
-    reason: `the position of ${names} cannot be read: neither grastate.dat nor InnoDB tells it`,
-    hint: `see \`galera_recovery\` on ${names}; or go on without what it holds: --without ${hosts[0] ?? ''}`,
+    reason: `the seqno of ${names} cannot be read from grastate.dat or InnoDB`,
+    hint: `see \`galera_recovery\` on ${names}, or continue without its data: --without ${hosts[0] ?? ''}`,
   };
 }
 
@@ -209,7 +209,7 @@ function startFrom(best: Copy, views: readonly View[], { without }: RecoveryOpti
     steps: [bootstrapStep(best.host, fresh), ...follow],
     warnings: fresh
       ? [...givenUp.map((view) => lossOf(view, best)), ...(unsafe ? [unsafeWarning(best)] : [])]
-      : [`no transaction is lost: ${best.host} has the highest position, ${best.seqno}, of all that count`],
+      : [`no transaction is lost: ${best.host} has the highest seqno, ${best.seqno}, of the remaining members`],
     left: off,
   };
 }

@@ -13,7 +13,7 @@ describe('a living primary component', () => {
   it('that only the members can reach is not doubled', () => {
     const sees = (seqno: number) => stopped(seqno, A, { primaryPeers: ['10.0.0.3'] });
     const verdict = decide([...read(sees(1), sees(2)), away('ctl3', 'unknown')]);
-    expect(told(verdict)[0]).toMatch(/a primary component lives on ctl3: ctl1 reaches it/);
+    expect(told(verdict)[0]).toMatch(/a Primary component is running on ctl3: ctl1 reaches it/);
     expect(decide([...read(sees(1), sees(2)), away('ctl3', 'off')], ['ctl3']).kind).toBe('refuse');
   });
 
@@ -29,7 +29,9 @@ describe('a living primary component', () => {
   it('with a host in it that was given up is not gone on with: that host lives', () => {
     const sees = { livePeers: ['10.0.0.3'] };
     const pair = read({ ...runs('Primary'), ...sees }, { ...runs('Primary'), ...sees });
-    expect(told(decide([...pair, away('ctl3', 'unknown')], ['ctl3']))[0]).toMatch(/refuse: ctl3 is given up.*ctl1/);
+    expect(told(decide([...pair, away('ctl3', 'unknown')], ['ctl3']))[0]).toMatch(
+      /refuse: ctl3 is excluded by --without.*ctl1/,
+    );
     expect(told(decide([...pair, away('ctl3', 'unknown')]))[0]).toBe('nothing');
   });
 
@@ -59,7 +61,7 @@ describe('a living primary component', () => {
   });
 
   it.each([
-    { name: 'there is no room', extra: { freeKiB: 1000 }, expected: /ctl3: a full copy beside its old data needs/ },
+    { name: 'there is no room', extra: { freeKiB: 1000 }, expected: /ctl3: an SST beside its old data needs/ },
     { name: 'they cannot be renamed', extra: { mounted: true as const }, expected: /a file system of its own/ },
   ])('leaves data that only that member has where they are, and says so: $name', ({ extra, expected }) => {
     const views = read(runs('Primary', { size: 2 }), runs('Primary', { size: 2 }), stopped(7, B, extra));
@@ -77,7 +79,7 @@ describe('a living primary component', () => {
     expect(told(decide(read(...pair(500), stopped(100))))).toEqual([`ctl3 ${JOIN}`]);
     for (const obstacle of [{ freeKiB: 1000 }, { mounted: true as const }]) {
       const verdict = decide(read(...pair(62), stopped(60, A, obstacle)));
-      expect(told(verdict)).toEqual(['ctl3 take a full copy from the running cluster over its own data']);
+      expect(told(verdict)).toEqual(['ctl3 overwrite its data by SST from the running cluster']);
       expect(verdict).toMatchObject({ steps: [{ destroys: expect.stringMatching(/40 transactions behind/) }] });
     }
   });
@@ -119,16 +121,14 @@ data 1000`);
     it('gives it as long as its full copy needs, and says how far it is', () => {
       expect(decide(read(primary, primary, joiner(3, 12.5 * 2 ** 20)), [], HOURS)).toEqual({
         kind: 'wait',
-        reason: 'ctl3 takes a full copy: 12.5 of 95.0 GiB',
+        reason: 'ctl3 receives a state transfer (SST): 12.5 of 95.0 GiB',
         getsOn: true,
       });
     });
 
     it('names a full copy that is stuck, and ends it', () => {
       expect(told(decide(read(primary, primary, joiner(599, 5))))[0]).toMatch(/nothing was written for 599 s/);
-      expect(told(decide(read(primary, primary, joiner(600, 5))))).toEqual([
-        'ctl3 stop MariaDB, whose full copy is stuck',
-      ]);
+      expect(told(decide(read(primary, primary, joiner(600, 5))))).toEqual(['ctl3 stop MariaDB, whose SST is stuck']);
       expect(told(decide(read(primary, primary, joiner(600))))).toEqual([`ctl3 ${STOP}`]);
     });
 

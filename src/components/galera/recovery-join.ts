@@ -108,8 +108,8 @@ function bringIn(member: Read, component: Component): Move {
     // Who receives a full copy answers nothing, for as long as it takes.
     if (view.arrival !== undefined && getsOn(view.arrival))
       return { wait: `${host} ${describeArrival(view.arrival, component.dataKiB)}`, getsOn: true };
-    if (view.arrival === undefined && waited < STUCK_SECONDS) return { wait: `${host} is being taken in` };
-    return { step: view.arrival?.copied === undefined ? stopStep(host) : stopStep(host, 'whose full copy is stuck') };
+    if (view.arrival === undefined && waited < STUCK_SECONDS) return { wait: `${host} is joining` };
+    return { step: view.arrival?.copied === undefined ? stopStep(host) : stopStep(host, 'whose SST is stuck') };
   }
   const copy = copyOf(view);
   if (copy === 'none') return { step: joinStep(host) };
@@ -140,7 +140,7 @@ function bringIn(member: Read, component: Component): Move {
 function catchUpStep({ host, view }: Read, seqno: number, component: Component): RecoveryStep {
   const { primary } = component;
   if (seqno >= primary.committed || seqno >= oldestSent(component)) return joinStep(host);
-  const why = `${primary.committed - seqno} transactions behind, more than the others can send one by one`;
+  const why = `${primary.committed - seqno} transactions behind, too many for an incremental transfer (IST)`;
   const obstacle = whyNotBeside(view, component);
   return obstacle === undefined ? setAsideStep(host, why) : overwriteStep(host, `${why}, and ${obstacle}`);
 }
@@ -163,5 +163,5 @@ export function whyNotBeside(
   const neededKiB = dataKiB * SPACE_FACTOR;
   if (freeKiB >= neededKiB) return undefined;
   const gib = (kib: number): string => (kib / 1024 / 1024).toFixed(1);
-  return `a full copy beside its old data needs ${gib(neededKiB)} GiB, ${gib(freeKiB)} GiB are free: make room (older ones are in /var/lib/mysql.aside-*)`;
+  return `an SST beside its old data needs ${gib(neededKiB)} GiB, ${gib(freeKiB)} GiB are free: make room (older ones are in /var/lib/mysql.aside-*)`;
 }

@@ -40,7 +40,7 @@ done`
     : `sed -i 's/^safe_to_bootstrap:.*/safe_to_bootstrap: 1/' "$data/grastate.dat"`;
   return {
     host,
-    does: fresh ? 'start the cluster from this copy, under a new UUID' : 'start the cluster from this copy',
+    does: fresh ? 'bootstrap the cluster from this member, under a new UUID' : 'bootstrap the cluster from this member',
     script: {
       timeout: BOOTSTRAP_SECONDS + 30,
       text: `
@@ -67,8 +67,8 @@ ${startMember('stop_mariadb')}`;
 export function overwriteStep(host: string, why: string): RecoveryStep {
   return {
     ...joinStep(host),
-    does: 'take a full copy from the running cluster over its own data',
-    destroys: `the data of ${host} are written over by a full copy: ${why}. They hold nothing that the running cluster does not have`,
+    does: 'overwrite its data by SST from the running cluster',
+    destroys: `the data of ${host} are overwritten by an SST: ${why}. They hold nothing that the running cluster does not have`,
   };
 }
 
@@ -76,7 +76,7 @@ export function overwriteStep(host: string, why: string): RecoveryStep {
 export function setAsideStep(host: string, why: string): RecoveryStep {
   return {
     host,
-    does: 'set its data aside and take a full copy from the running cluster',
+    does: 'set its data aside and rejoin by SST',
     destroys: `the data of ${host} (${why}) are moved to /var/lib/mysql.aside-<time>; ${KEPT_TEXT}`,
     script: {
       // Older data that are removed may be large.

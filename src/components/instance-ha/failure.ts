@@ -69,9 +69,9 @@ function byBmc(cluster: Cluster): Evacuations {
   const members = serviceHosts(cluster, 'pacemaker');
   const hasRemoteNodes = hostsWithRole(cluster, 'compute').some(({ name }) => !members.includes(name));
   const off: Term = {
-    name: 'the host is silent at two looks, and its board says that it is off',
+    name: 'the host is silent at two looks, and its BMC reports power off',
     seconds: seconds(2, 4, LOST_AFTER + LOOK_EVERY),
-    source: 'instance-ha, a look every second; where the board is silent too, Pacemaker',
+    source: 'instance-ha, a look every second; where the BMC is silent too, Pacemaker',
   };
   const missed: Term = {
     name: 'Pacemaker misses its remote node',

@@ -136,7 +136,9 @@ function ofVip(vip: VipPlan, views: readonly View[], options: RecoveryOptions): 
     ...byRank
       .filter((each) => each !== keeper)
       .map(({ host }) => ({ step: restartStep(host, `holds the VIP ${vip.name} beside ${keeper?.host ?? ''}`) })),
-    { left: `when both take the VIP ${vip.name} again, they do not hear each other: VRRP (protocol 112) must pass` },
+    {
+      left: `when both take the VIP ${vip.name} again, their VRRP adverts do not arrive: VRRP (protocol 112) must pass`,
+    },
   ];
 }
 

@@ -34,8 +34,7 @@ function decideResources(views: readonly NodeView[], waited: number): RecoveryVe
   if (seen === undefined) return { kind: 'nothing-to-do', left: [] };
   const { host: member, cluster } = seen;
   if (cluster.maintenance) {
-    const line =
-      'Pacemaker is told to leave everything alone; that ends with crm_attribute --name maintenance-mode --delete';
+    const line = 'Pacemaker is in maintenance mode; end it with crm_attribute --name maintenance-mode --delete';
     return { kind: 'nothing-to-do', left: [line] };
   }
   // The board of a host that is away may be away with it.
@@ -59,7 +58,7 @@ function decideResources(views: readonly NodeView[], waited: number): RecoveryVe
   if (first !== undefined) return { kind: 'steps', steps: [first, ...rest], warnings: [], left };
   const awaited = [
     ...devices.map(({ id }) => `Pacemaker has not started ${id}`),
-    ...there.filter((host) => stateOf(cluster, host) === 'offline').map((host) => `Pacemaker does not watch ${host}`),
+    ...there.filter((host) => stateOf(cluster, host) === 'offline').map((host) => `Pacemaker does not monitor ${host}`),
   ];
   if (awaited.length > 0 && waited < START_SECONDS) return { kind: 'wait', reason: `${awaited[0]} yet` };
   return { kind: 'nothing-to-do', left: [...left, ...awaited] };

@@ -81,8 +81,8 @@ function decideNodes(views: readonly NodeView[], { without, waited }: RecoveryOp
   if (!hasFailed && waited < FENCING_SECONDS) return { kind: 'wait', reason: `Pacemaker switches ${lost.host} off` };
   return {
     kind: 'refuse',
-    reason: `Pacemaker cannot switch ${lost.host} off${lost.read ? ', which still runs' : ''}, and starts nothing in its place`,
-    hint: `switch it off by hand, then \`hastack recover --without ${lost.host}\``,
+    reason: `Pacemaker cannot fence ${lost.host}${lost.read ? ', which still runs' : ''}, so nothing fails over`,
+    hint: `power it off by hand, then \`hastack recover --without ${lost.host}\``,
   };
 }
 
@@ -102,7 +102,7 @@ function noMajority(views: readonly NodeView[], waited: number): RecoveryVerdict
       each.view.daemon === 'runs' &&
       each.view.cluster?.controller === undefined,
   );
-  return elects && waited < NOTICE_SECONDS ? { kind: 'wait', reason: 'Pacemaker elects who decides' } : NOTHING;
+  return elects && waited < NOTICE_SECONDS ? { kind: 'wait', reason: 'Pacemaker is electing a DC' } : NOTHING;
 }
 
 function decideReplacement(views: readonly NodeView[], host: string, waited: number): RecoveryVerdict {
@@ -114,12 +114,12 @@ function decideReplacement(views: readonly NodeView[], host: string, waited: num
   if (seen === undefined || state === undefined) return NOTHING;
   if (state === 'unclean') return confirmOff(seen.host, host);
   if (state !== 'offline') {
-    const reason = `Pacemaker still hears of the old ${host}`;
+    const reason = `Pacemaker still sees the old ${host} online`;
     if (waited < NOTICE_SECONDS) return { kind: 'wait', reason };
-    return { kind: 'refuse', reason, hint: 'switch it off: two servers with one name cannot be told apart' };
+    return { kind: 'refuse', reason, hint: 'power it off: two servers with one name cannot be told apart' };
   }
   if (!seen.cluster.fencings.some(({ target, status }) => target === host && status === 'pending')) return NOTHING;
-  const reason = `Pacemaker still tries to switch ${host} off, which would hit the new one`;
+  const reason = `Pacemaker is still trying to fence ${host}, which would hit the new one`;
   if (waited < 2 * FENCING_SECONDS) return { kind: 'wait', reason };
   return { kind: 'refuse', reason, hint: `run it again when \`crm_mon -1\` on ${seen.host} shows no pending fencing` };
 }

@@ -69,7 +69,7 @@ journal  warning: Remote node cmp11 will be fenced: fencing was requested`;
   it('names what fails now, at the host that it is about', () => {
     expect(status(failed('memcached')).red).toEqual(['ctl3: memcached: start failed: Error occurred']);
     expect(status(failed('fence-ctl1')).red).toEqual(['ctl1: fence-ctl1 on ctl3: start failed: Error occurred']);
-    expect(status(DISABLED).fencing).toMatchObject({ ready: false, lacks: ['fence-ctl2 is told to stay stopped'] });
+    expect(status(DISABLED).fencing).toMatchObject({ ready: false, lacks: ['fence-ctl2 is disabled'] });
     expect(status(UNCLEAN)).toMatchObject({ red: ['cmp1: unclean'], fencing: { last: null } });
   });
 

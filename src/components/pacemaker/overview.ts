@@ -94,8 +94,8 @@ export function overviewOf(
 
 function fencingLacks(cluster: ClusterState): readonly string[] {
   if (!cluster.fences) return ['it is off: it needs a bmc for every member, their passwords, and an apply'];
-  if (!cluster.quorate) return ['there is no majority'];
-  if (cluster.maintenance) return ['Pacemaker is told to leave everything alone (maintenance-mode)'];
+  if (!cluster.quorate) return ['there is no quorum'];
+  if (cluster.maintenance) return ['Pacemaker is in maintenance mode (maintenance-mode)'];
   return [...new Set(cluster.nodes.flatMap(({ host }) => deviceFault(cluster, host) ?? []))];
 }
 
@@ -111,7 +111,7 @@ function deviceFault(cluster: ClusterState, host: string): string | undefined {
   const id = members.includes(host) && fencesByWatchdog(cluster) ? 'watchdog' : `fence-${host}`;
   const device = resources.find((each) => each.id === id);
   if (device === undefined) return `there is no ${id}`;
-  if (device.toldToStop) return `${id} is told to stay stopped`;
+  if (device.toldToStop) return `${id} is disabled`;
   const failure = failures.find(({ resource }) => resource === id);
   return failure && `${id} on ${failure.host}: ${failure.reason}`;
 }

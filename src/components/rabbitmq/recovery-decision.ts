@@ -71,7 +71,7 @@ function stopGivenUp(sides: readonly Side[], heirs: readonly string[]): Recovery
   return {
     kind: 'refuse',
     reason: `RabbitMQ serves on ${hosts.join(', ')} only, and no other host that answers has its data`,
-    hint: 'give up hosts that are lost, not the one that serves',
+    hint: 'name only lost hosts with --without, not the one that is serving',
   };
 }
 
@@ -84,7 +84,7 @@ function twoSides(sides: readonly Side[], { waited }: RecoveryOptions): Recovery
   return {
     kind: 'refuse',
     reason,
-    hint: `decide which side counts and give the hosts of the others up, for example ${example}: they take over what it has, and lose what they took since`,
+    hint: `choose the side to keep and exclude the other hosts, for example ${example}: they resync from it, and lose their own changes since the split`,
   };
 }
 
@@ -130,7 +130,7 @@ function waitsFor(names: string, away: readonly string[]): RecoveryVerdict {
   return {
     kind: 'refuse',
     reason: `RabbitMQ on ${names} waits for ${away.join(', ')}, which may have stopped last and hold later messages`,
-    hint: `switch ${away.join(', ')} on and run it again; or lose what only it holds: --without ${away[0] ?? ''}`,
+    hint: `power ${away.join(', ')} on and run it again, or discard the data that only it holds: --without ${away[0] ?? ''}`,
   };
 }
 

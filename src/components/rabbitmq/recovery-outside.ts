@@ -61,9 +61,9 @@ export function bringIn(base: Base, views: readonly View[], options: RecoveryOpt
 
 /** The others notice a dead member within net_ticktime; one that they still count then lives. */
 function stillRuns({ hosts }: Base, host: string, { waited }: RecoveryOptions): RecoveryVerdict {
-  const reason = `${host} is given up, but RabbitMQ on ${hosts[0] ?? ''} runs together with it`;
+  const reason = `${host} is excluded by --without, but RabbitMQ on ${hosts[0] ?? ''} is still clustered with it`;
   if (waited < SETTLE_SECONDS) return { kind: 'wait', reason };
-  return { kind: 'refuse', reason, hint: `switch ${host} off and run it again; or mend the way from here to ${host}` };
+  return { kind: 'refuse', reason, hint: `power ${host} off and run it again, or restore the network path to ${host}` };
 }
 
 function outsideMove(base: Base, { host, view }: Read, { waited }: RecoveryOptions): readonly Move[] {
@@ -98,8 +98,8 @@ function apartMove(
 function returnMove(host: string, view: BrokerEvidence, waited: number): Move {
   if (isStopped(view)) return { step: startStep(host), turn: TURN.start };
   if (waited < (view.unit === 'active' ? SETTLE_SECONDS : START_SECONDS))
-    return { wait: `RabbitMQ on ${host} is being taken in` };
-  return { step: restartStep(host, 'does not find in'), turn: TURN.restart };
+    return { wait: `RabbitMQ on ${host} is joining` };
+  return { step: restartStep(host, 'fails to join'), turn: TURN.restart };
 }
 
 export function isStopped({ unit }: BrokerEvidence): boolean {
@@ -129,7 +129,7 @@ function withoutMajority({ running, counted }: Base): RecoveryVerdict {
   return {
     kind: 'refuse',
     reason: `RabbitMQ serves on ${running.join(', ')} only, which is no majority of ${counted.join(', ')}`,
-    hint: `bring ${missing.join(', ')} back; or say whose data do not count: ${give(missing)} keeps what ${running.join(', ')} has, ${give(running)} what the others have`,
+    hint: `bring ${missing.join(', ')} back; or choose whose data to discard: ${give(missing)} keeps what ${running.join(', ')} has, ${give(running)} what the others have`,
   };
 }
 
@@ -142,12 +142,12 @@ function insideMove(
   const inside = views.flatMap((view) => (view.read && view.view.node !== undefined ? [view] : []));
   const warned = inside.find(({ view }) => (view.node?.partitions.length ?? 0) > 0);
   if (warned !== undefined) {
-    const reason = `RabbitMQ on ${warned.host} still speaks of a partition`;
+    const reason = `RabbitMQ on ${warned.host} still reports a partition`;
     if (waited < SETTLE_SECONDS) return { kind: 'wait', reason };
     // Without this one the others must still be a majority.
     if ((base.running.length - 1) * 2 <= base.members.length)
       return { kind: 'nothing-to-do', left: [...left, `${reason}; restart it when the missing members are back`] };
-    const step = restartStep(warned.host, 'still speaks of a partition');
+    const step = restartStep(warned.host, 'still reports a partition');
     return { kind: 'steps', steps: [step], warnings: [], left };
   }
   const stuck = [...new Set(inside.flatMap(({ view }) => view.stuckQueues))];
@@ -163,5 +163,5 @@ function insideMove(
 
 function queueText(queue: string): string {
   const [vhost = '', ...name] = queue.split('/');
-  return `${queue} has no leader, because too few of its copies are there: bring their hosts back, or delete it, its service makes it again: rabbitmqctl -p ${vhost} delete_queue ${name.join('/')}`;
+  return `${queue} has no leader, because too few of its replicas are up: bring their hosts back, or delete it and let its service recreate it: rabbitmqctl -p ${vhost} delete_queue ${name.join('/')}`;
 }

@@ -87,7 +87,7 @@ export function stopStep(host: string, why: string): RecoveryStep {
   return {
     host,
     does: `stop RabbitMQ, which ${why}`,
-    destroys: `what RabbitMQ on ${host} took alone is given up: a copy stays in ${DATA}/${nodeName(host)}.aside-<time>; ${KEPT_TEXT}`,
+    destroys: `what RabbitMQ on ${host} accepted during the partition is discarded: a copy stays in ${DATA}/${nodeName(host)}.aside-<time>; ${KEPT_TEXT}`,
     script: { timeout: 120, text: `${STOP}${keepFunctions(host)}\nmark_copy\nstop_rabbitmq` },
   };
 }
@@ -206,7 +206,7 @@ ${START}`,
 export function copiesStep(host: string): RecoveryStep {
   return {
     host,
-    does: 'give the queues and streams their copies on this host again',
+    does: 'restore the replicas of queues and streams on this host',
     copies: true,
     script: { timeout: FORGET_SECONDS + 30, text: makeCopies(host, FORGET_SECONDS) },
   };

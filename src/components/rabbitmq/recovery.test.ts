@@ -101,14 +101,12 @@ describe('a partition that every member calls well', () => {
   it('that is over and still warned of costs a restart only while the others are a majority', () => {
     const warned = up(ALL, { partitions: ['ctl3'] });
     expect(told(read(warned, up(), up()), [], 10)[0]).toMatch(/^wait/);
-    expect(told(read(warned, up(), up()), [], 30)).toEqual([
-      'ctl1 restart RabbitMQ, which still speaks of a partition',
-    ]);
+    expect(told(read(warned, up(), up()), [], 30)).toEqual(['ctl1 restart RabbitMQ, which still reports a partition']);
     const pair = ['ctl1', 'ctl2'];
     expect(told([...read(up(pair, { partitions: ['ctl3'] }), up(pair)), away('ctl3')], [], 30)).toEqual([
       'nothing',
       'ctl3 is not reached: no route',
-      'RabbitMQ on ctl1 still speaks of a partition; restart it when the missing members are back',
+      'RabbitMQ on ctl1 still reports a partition; restart it when the missing members are back',
     ]);
   });
 });
@@ -188,7 +186,7 @@ describe('a member that lost its place', () => {
   it('gets its copies of the queues and streams again', () => {
     const missing = up(ALL, { missingCopies: new Map([['ctl3', 12]]) });
     expect(told(read(missing, missing, missing))).toEqual([
-      'ctl3 give the queues and streams their copies on this host again',
+      'ctl3 restore the replicas of queues and streams on this host',
     ]);
   });
 });
@@ -224,9 +222,7 @@ describe('after a total outage', () => {
 
   it('killed after the forced start, the next run lets the others in and forgets the lost one', () => {
     const alone = up(['ctl2']);
-    expect(told([...read(starting, alone), away('ctl3')], ['ctl3'], 30)).toEqual([
-      'wait: RabbitMQ on ctl1 is being taken in',
-    ]);
+    expect(told([...read(starting, alone), away('ctl3')], ['ctl3'], 30)).toEqual(['wait: RabbitMQ on ctl1 is joining']);
     const pair = up(['ctl1', 'ctl2']);
     expect(told([...read(pair, pair), away('ctl3')], ['ctl3'])).toEqual([
       'ctl1 make RabbitMQ forget its member on ctl3',
@@ -237,7 +233,7 @@ describe('after a total outage', () => {
     const views = [...read(up(), up()), away('ctl3')];
     expect(told(views, ['ctl3'])[0]).toMatch(/^wait/);
     expect(told(views, ['ctl3'], 30)[0]).toMatch(
-      /^refuse: ctl3 is given up, but RabbitMQ on ctl1 runs together with it/,
+      /^refuse: ctl3 is excluded by --without, but RabbitMQ on ctl1 is still clustered with it/,
     );
     expect(told(views, [], 30)).toEqual(['nothing', 'ctl3 is not reached: no route']);
   });

@@ -187,7 +187,7 @@ function stopped(error: HastackError, { host, done, left }: Progress): HastackEr
     code: error.code,
     host,
     message: error.message,
-    hint: `${error.hint}.${soFar} Left: ${left.join(', ')}. \`hastack maintenance --end ${host}\` gives ${host} back as it is`,
+    hint: `${error.hint}.${soFar} Left: ${left.join(', ')}. \`hastack maintenance --end ${host}\` returns ${host} to service unchanged`,
     cause: error,
   });
 }

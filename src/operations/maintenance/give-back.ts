@@ -56,6 +56,6 @@ export function putBack({ desired, readings }: Planned): readonly string[] {
 
 function tell({ engine: { emit } }: SilencedRun, host: string, error: unknown): void {
   const why = error instanceof Error ? error.message : String(error);
-  const message = `Nova may put no instances on ${host} yet: ${why}. \`hastack maintenance --end ${host}\` tries again`;
+  const message = `Nova cannot schedule instances on ${host} yet: ${why}. \`hastack maintenance --end ${host}\` tries again`;
   emit({ event: 'warning', host, message });
 }

@@ -254,7 +254,7 @@ describe('a total outage', () => {
     const { report } = await recover(world, { ...given, power: new Map([['ctl3', 'on' as const]]) });
     expect(report).toMatchObject({
       state: 'refused',
-      left: [expect.stringMatching(/board of ctl3 says that it is on/)],
+      left: [expect.stringMatching(/BMC of ctl3 reports power on/)],
     });
     expect(running(world)).toEqual([false, false, false]);
     world.connect();

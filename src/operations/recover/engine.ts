@@ -86,7 +86,7 @@ async function repair(run: RecoverRun, evidence: readonly string[], progress: Pr
     const needed = recovery.needs?.find((id) => stuck.has(id));
     if (needed !== undefined) {
       stuck.add(recovery.id);
-      left.push(`${recovery.id}: not looked after before ${needed} is repaired`);
+      left.push(`${recovery.id}: skipped until ${needed} is repaired`);
       continue;
     }
     // One after the other: what comes later may need what comes before.
@@ -214,7 +214,7 @@ async function perform(
 function doubts({ without, sessions, power }: RecoverRun): readonly string[] {
   return without
     .filter((host) => !sessions.has(host) && power.get(host) !== 'off')
-    .map((host) => `nobody can tell from here that ${host} is off: if it runs, there are two clusters afterwards`);
+    .map((host) => `hastack cannot confirm that ${host} is off: if it runs, there are two clusters afterwards`);
 }
 
 export function proposalOf(surveyed: readonly RecoveryDecision[], evidence: readonly string[]): Proposal {

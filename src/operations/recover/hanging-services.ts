@@ -107,7 +107,7 @@ export function decideHanging(
   const ready = hanging.filter(({ age }) => age >= PATIENCE_SECONDS);
   const [step, ...more] = ready.map(restartStep);
   if (step === undefined || (waited < PROVIDER_SECONDS + PATIENCE_SECONDS && !proven))
-    return { kind: 'wait', reason: `${first.unit} on ${first.host} finds its way back: ${first.detail}` };
+    return { kind: 'wait', reason: `${first.unit} on ${first.host} is reconnecting: ${first.detail}` };
   return { kind: 'steps', steps: [step, ...more], warnings: [], left: [] };
 }
 

@@ -88,8 +88,8 @@ describe('a refusal', () => {
     expect(report).toMatchObject({ state: 'left', steps: [{ does: 'mend address', ok: true }] });
     expect(report.left).toEqual([
       'database cannot be judged; look',
-      'units: not looked after before database is repaired',
-      'services: not looked after before units is repaired',
+      'units: skipped until database is repaired',
+      'services: skipped until units is repaired',
     ]);
   });
 

@@ -114,14 +114,14 @@ export function withoutHost(message: string, host: string): string {
 function signOfLife(run: SurveyRun, host: string, failure: HastackError | undefined): string | undefined {
   if (failure === undefined) return undefined;
   if (failure.code !== 'unreachable') return `${host} answers, though it could not be read (${failure.message})`;
-  return run.power.get(host) === 'on' ? `the board of ${host} says that it is on` : undefined;
+  return run.power.get(host) === 'on' ? `the BMC of ${host} reports power on` : undefined;
 }
 
 function stillAlive(signs: string): Extract<RecoveryDecision, { readonly kind: 'refuse' }> {
   return {
     kind: 'refuse',
-    reason: `a host that is given up may be alive: ${signs}`,
-    hint: 'switch it off and run it again: two halves that both serve cannot be merged',
+    reason: `a host excluded by --without may be running: ${signs}`,
+    hint: 'power it off and run it again: a split brain cannot be merged',
     evidence: [],
   };
 }

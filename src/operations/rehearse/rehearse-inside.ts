@@ -91,7 +91,7 @@ async function status(input: RunInput): Promise<string> {
     clock: input.clock,
     deadlineMs: CALM_SECONDS * 1000,
     periodMs: 2000,
-    what: 'all health checks to be green',
+    what: 'all health checks to pass',
     hint: LOOK_AROUND,
     probe: async () => {
       const { healthy, checks } = await statusFlow(input);

@@ -116,7 +116,7 @@ async function requireReach(
     throw refused(`${host} answers, so it is not off`, 'leave out --is-off: it is drained first');
   if (away === undefined) return;
   if (!isOff)
-    throw refused(away.message, `power ${host} on, so that it can be drained. If it is off for good, say --is-off`);
+    throw refused(away.message, `power ${host} on, so that it can be drained. If it is permanently off, add --is-off`);
   if ((await power()).get(host) === 'on')
     throw refused(`${host} does not answer, but its BMC says that it is on`, `hastack host power off ${host}`);
 }

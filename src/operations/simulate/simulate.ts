@@ -72,7 +72,7 @@ export function promiseFindings(planned: Cluster, positionOf: (capability: strin
   return brokenPromises.map((broken) => ({
     rule: 'simulate.promise-broken',
     severity: blocks(broken) ? broken.severity : 'warning',
-    impact: `${broken.capability} is away longer than promised.`,
+    impact: `${broken.capability} is down longer than its target allows.`,
     message: broken.message,
     at: positionOf(broken.capability),
     remediation: broken.remediation,

@@ -197,7 +197,7 @@ function silent(host: string, forMs: number): HastackError {
   return new HastackError({
     code: 'unreachable',
     host,
-    message: `${host}: ${forMs === DOUBTED_MS ? 'it answers neither us nor another server' : `it has said nothing for ${forMs / 1000} s`}`,
+    message: `${host}: ${forMs === DOUBTED_MS ? 'it answers neither this machine nor another server' : `it has been silent for ${forMs / 1000} s`}`,
     hint: 'Is the host on and its network up?',
   });
 }

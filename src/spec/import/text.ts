@@ -22,7 +22,7 @@ cluster: cloud                    ${EDIT}the name
 release: epoxy                    # OpenStack 2025.1 on Debian 13 (trixie)`,
     section('networks', networkLines(found, site)),
     ...usesLines(found, site),
-    `# Addresses of the cloud that no server has for itself.\n${section('vips', vipLines(found, site))}`,
+    `# Virtual IPs.\n${section('vips', vipLines(found, site))}`,
     section('hosts', hostLines(found, site)),
     ...optional('services', found.services),
     ...optional('config', found.config),

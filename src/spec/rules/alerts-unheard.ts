@@ -8,7 +8,7 @@ const PATH = ['services', 'monitoring'];
 export default specRule({
   id: 'spec.alerts-unheard',
   severity: 'critical',
-  impact: 'Something fails, and nobody is told.',
+  impact: 'Nobody is notified of failures.',
   source: 'https://prometheus.io/docs/alerting/latest/configuration/',
   reads: ['services', 'preset', 'hosts'],
   check: (input) =>
@@ -21,7 +21,7 @@ function withoutExporters({ cluster }: RuleInput): readonly Hit[] {
     {
       path: ['services', 'exporters'],
       on: 'key',
-      message: 'Monitoring has nothing to look at without exporters.',
+      message: 'Monitoring has no metrics without exporters.',
       remediation: 'Remove the line exporters: false, or leave monitoring out too.',
     },
   ];
@@ -47,9 +47,9 @@ function receivers({ cluster }: RuleInput): readonly Hit[] {
       path: PATH,
       on: 'key',
       severity: 'info',
-      impact: 'When all hosts are dark, or their way out, no alert comes, and that looks like a good day.',
-      message: 'Nobody outside notices when monitoring itself is gone.',
-      remediation: 'Write heartbeat: with a URL that raises the alarm when it is not called for some minutes.',
+      impact: 'If all hosts or their uplink fail, no alert is sent.',
+      message: 'There is no heartbeat that detects an outage of monitoring itself.',
+      remediation: "Write heartbeat: with the URL of an external dead man's switch.",
     },
   ];
 }

@@ -62,7 +62,7 @@ function kernelNames(path: SpecPath, devices: unknown): readonly Hit[] {
     {
       path,
       severity: 'info',
-      impact: 'Kernel names of disks may be others after a boot: a later apply could look at another disk.',
+      impact: 'Kernel device names can change at boot, so a later apply could pick another disk.',
       message: `${unstable.join(', ')}: ${unstable.length === 1 ? 'a kernel name' : 'kernel names'} of disks.`,
       remediation: 'Paths below /dev/disk/by-id or by-path stay the same, and a rule needs none: { empty: true }.',
     },
@@ -100,8 +100,7 @@ function hostHits(cluster: Cluster, hosts: readonly string[], named: boolean): r
       on: 'key',
       // Who has one or two hosts knows; with more, some could keep a copy.
       severity: hosts.length === 1 && cluster.hosts.length < COPIES ? 'info' : 'warning',
-      impact:
-        hosts.length === 1 ? 'One replica of the data.' : 'Two replicas: when either host is away, nothing is written.',
+      impact: hosts.length === 1 ? 'One replica of the data.' : 'Two replicas: writes block while either host is down.',
       message: `Ceph has ${plural(hosts.length, 'storage host')} (${hosts.join(', ')}).`,
       remediation: [add, more.length === 0 ? '' : give].filter((text) => text !== '').join(' '),
     },

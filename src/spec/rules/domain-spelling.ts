@@ -5,7 +5,7 @@ import { groupsOfSame, specRule } from './rule.ts';
 export default specRule({
   id: 'spec.domain-spelling',
   severity: 'warning',
-  impact: 'Hosts that fail together are taken for hosts that do not.',
+  impact: 'Hosts in one failure domain are treated as independent.',
   source: 'the spec itself',
   reads: ['hosts'],
   check: ({ spec }) => {

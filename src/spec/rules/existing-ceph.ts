@@ -11,7 +11,7 @@ const OF_DEPLOYED = ['devices', 'monitors', 'fileSize', 'metrics', 'hosts'];
 export default specRule({
   id: 'spec.existing-ceph',
   severity: 'critical',
-  impact: 'Ceph does not let the services in: no image, no volume, no disk of an instance.',
+  impact: 'Ceph rejects the services, so images, volumes and instance disks are unavailable.',
   source: 'https://docs.ceph.com/en/reef/rbd/rbd-openstack/',
   reads: ['services', 'hosts', 'preset', 'lab'],
   check: (input) =>
@@ -58,9 +58,7 @@ function inFiles({ spec, cluster, files }: RuleInput): readonly Hit[] {
     path: about === 'config' ? [...PATH, about] : [...PATH, ...(about in (written ?? {}) ? ['keyrings', about] : [])],
     on: about === 'config' || about in (written ?? {}) ? 'value' : 'key',
     severity,
-    ...(severity === 'critical'
-      ? {}
-      : { impact: 'The service has rights that it needs not, or lacks those that it needs.' }),
+    ...(severity === 'critical' ? {} : { impact: 'The service has too many or too few Ceph capabilities.' }),
     message,
     remediation,
   }));

@@ -21,7 +21,7 @@ export default specRule({
         return [
           {
             path,
-            message: `The floating addresses ${text} are not all in ${cidr}.`,
+            message: `The floating IPs ${text} are not all in ${cidr}.`,
             remediation: `Write a range inside ${cidr}.`,
           },
         ];
@@ -30,14 +30,14 @@ export default specRule({
         .filter(({ address }) => inRange(floating, address))
         .map(({ address, owner }) => ({
           path,
-          message: `The floating addresses ${text} contain ${address}, the address of ${owner}.`,
+          message: `The floating IPs ${text} contain ${address}, the address of ${owner}.`,
           remediation: 'Shorten the range, or give the other one an address outside it.',
         }));
       const six: Hit = {
         path,
         severity: 'warning',
         impact: 'No instance gets one of them.',
-        message: `The floating addresses ${text} are IPv6, and Neutron has them in IPv4 only.`,
+        message: `The floating IPs ${text} are IPv6, and Neutron has them in IPv4 only.`,
         remediation: 'Remove the range: instances have IPv6 addresses of their own, without a floating one.',
       };
       const found = cidr.includes(':') ? [...taken, six] : taken;
@@ -46,7 +46,7 @@ export default specRule({
         ...found,
         {
           path,
-          message: `${name} has floating addresses but is not an edge network.`,
+          message: `${name} has floating IPs but is not an edge network.`,
           remediation: `Write zone: edge on ${name}, or move the range to the edge network.`,
         },
       ];

@@ -10,7 +10,7 @@ import { specRule } from './rule.ts';
 export default specRule({
   id: 'spec.mirror-hosts',
   severity: 'critical',
-  impact: 'What has its data on the mirror could not start.',
+  impact: 'Services with data on DRBD could not start.',
   source: 'drbd.conf-8.4(5): a resource has two hosts',
   reads: ['hosts', 'services', 'preset'],
   check: (input) => {
@@ -34,11 +34,11 @@ function noPair({ spec }: RuleInput, hosts: readonly string[]): Hit {
   return {
     path: own(spec.services, 'drbd') === undefined ? ['hosts'] : ['services', 'drbd'],
     on: 'key',
-    message: `Disks are mirrored between two servers, not ${hosts.length} (${hosts.join(', ')}).`,
+    message: `DRBD replicates between two servers, not ${hosts.length} (${hosts.join(', ')}).`,
     remediation:
       hosts.length < 2
         ? 'Give two hosts the role control.'
-        : `Name the two that have the mirror, under drbd: hosts: [${hosts.slice(0, 2).join(', ')}]. With services: { galera: true } the databases move to all ${hosts.length}.`,
+        : `Name the two that have the DRBD disks, under drbd: hosts: [${hosts.slice(0, 2).join(', ')}]. With services: { galera: true } the databases move to all ${hosts.length}.`,
   };
 }
 
@@ -48,7 +48,7 @@ function twoDatabases({ services }: Cluster): readonly Hit[] {
     {
       path: ['services', 'mariadb'],
       on: 'key',
-      message: 'The databases are either in Galera or on the mirror.',
+      message: 'The databases are either in Galera or on DRBD.',
       remediation: 'Remove mariadb: Galera begins with what it has.',
     },
   ];
@@ -62,7 +62,7 @@ function galeraApart(cluster: Cluster, pair: readonly string[]): readonly Hit[] 
     {
       path: ['services', 'galera'],
       on: 'key',
-      message: `Galera begins with the databases where the mirror is, and has no member on ${listed(lacking)}.`,
+      message: `Galera starts from the databases on the DRBD pair, and has no member on ${listed(lacking)}.`,
       remediation: 'Write galera: true, and give no host the role database.',
     },
   ];
@@ -76,7 +76,7 @@ function elsewhere({ cluster, preset }: RuleInput, pair: readonly string[]): rea
     return [
       {
         path: ['services', service, 'hosts'],
-        message: `${service} has its data on the mirror, which ${listed(pair)} have.`,
+        message: `${service} has its data on DRBD, which is on ${listed(pair)}.`,
         remediation: 'Remove the line.',
       },
     ];

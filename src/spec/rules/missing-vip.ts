@@ -6,7 +6,7 @@ import { freeAddress } from './used-addresses.ts';
 export default specRule({
   id: 'spec.missing-vip',
   severity: 'critical',
-  impact: 'There is no address that stays when a host fails.',
+  impact: 'Clients have no address that fails over.',
   source: 'OpenStack High Availability Guide, "Load balancing"',
   reads: ['vips', 'hosts', 'services', 'preset'],
   check: ({ spec, cluster }) => {

@@ -8,7 +8,7 @@ import { specRule } from './rule.ts';
 export default specRule({
   id: 'spec.network-agents',
   severity: 'warning',
-  impact: 'Instances lose their way out, or their addresses, when one network host fails.',
+  impact: 'Instances lose external access or DHCP when one network host fails.',
   source: 'https://docs.openstack.org/neutron/2025.1/admin/deploy-ovs-ha-vrrp.html, /admin/deploy-ovs-ha-dvr.html',
   reads: ['hosts', 'networks', 'services', 'config', 'preset'],
   check: (input) => {
@@ -29,7 +29,7 @@ function fewHosts({ cluster }: RuleInput): readonly Hit[] {
       ...(only === undefined ? { severity: 'critical' as const } : {}),
       message:
         only === undefined
-          ? 'No host has the role network: nobody makes routers.'
+          ? 'No host has the role network: there are no routers.'
           : `Only ${only.name} has the role network.`,
       remediation: 'Give two or three hosts the role network.',
     },
@@ -82,7 +82,7 @@ function withoutWayOut({ cluster }: RuleInput): readonly Hit[] {
       on: 'key' as const,
       host: name,
       severity: 'critical' as const,
-      impact: 'Floating addresses of instances on that host are not reachable.',
+      impact: 'Floating IPs of instances on that host are not reachable.',
       message: `Routers are distributed (dvr), but ${name} has no interface on ${outside}.`,
       remediation: `Name it: hosts: { ${name}: { interfaces: { ${outside}: ... } } }, or leave dvr out.`,
     }));

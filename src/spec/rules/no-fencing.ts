@@ -8,7 +8,7 @@ import { specRule } from './rule.ts';
 export default specRule({
   id: 'spec.no-fencing',
   severity: 'warning',
-  impact: 'Pacemaker fences nobody: a host that hangs half-alive stays as it is until you see to it.',
+  impact: 'Fencing is off: a hung host stays hung until you intervene.',
   source: 'Pacemaker Explained, "Fencing"',
   reads: ['hosts', 'services', 'availability'],
   check: (input) => [...membersWithout(input), ...computesWithout(input)],
@@ -19,21 +19,21 @@ const ADD = 'Add to each: bmc: { kind: redfish, address: ... }. Then hastack sta
 const OR_WATCHDOG = 'Without BMCs, write instance-ha: { fencing: watchdog }.';
 
 const BOTH_WRITE =
-  'Two servers that have lost each other would both write to their mirrored disk; so apply makes no mirror without it.';
+  'After a partition both servers would write to their DRBD disk, so apply refuses DRBD without fencing.';
 
 function membersWithout({ cluster }: RuleInput): readonly Hit[] {
   if (usesSelfFencing(cluster)) return [];
   const listed = cluster.services['pacemaker']?.['hosts'];
   const members = Array.isArray(listed) ? listed : [];
   const without = cluster.hosts.filter(({ name, bmc }) => bmc === undefined && members.includes(name));
-  const impact = 'Pacemaker fences nobody, and no instance of a lost host is started elsewhere: it might run twice.';
+  const impact = 'Fencing is off, so no instance of a failed host is evacuated: it might run twice.';
   const isConverged = hostsWithRole(cluster, 'compute').some(({ name }) => members.includes(name));
   const hasChoice =
     'instance-ha' in cluster.services && !('drbd' in cluster.services) && members.length >= 3 && isConverged;
   return hit(
     without.map(({ name }) => name),
     {
-      message: (names) => `Pacemaker cannot switch ${names} off: no board (bmc) is given.`,
+      message: (names) => `Pacemaker cannot fence ${names}: no bmc is given.`,
       ...('instance-ha' in cluster.services ? { severity: 'critical', impact } : {}),
       ...(hasChoice ? { remediation: `${ADD} ${OR_WATCHDOG}` } : {}),
       ...('drbd' in cluster.services ? { severity: 'critical', impact: BOTH_WRITE } : {}),
@@ -49,7 +49,7 @@ function computesWithout({ cluster }: RuleInput): readonly Hit[] {
   return hit(
     without.map(({ name }) => name),
     {
-      message: (names) => `Instances of ${names} do not run elsewhere when their host dies: no board (bmc) is given.`,
+      message: (names) => `Instances of ${names} are not evacuated when their host fails: no bmc is given.`,
       impact: 'They stay off until their host is back: while it may be alive, they might run twice.',
     },
   );

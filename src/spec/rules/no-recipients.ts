@@ -4,7 +4,7 @@ import { specRule } from './rule.ts';
 export default specRule({
   id: 'spec.no-recipients',
   severity: 'info',
-  impact: 'When the machine that ran hastack is lost, so are the secrets that recover needs.',
+  impact: 'If the operator machine is lost, so are the secrets that recover needs.',
   source: 'age(1), RECIPIENTS AND IDENTITIES',
   reads: ['recipients'],
   check: ({ spec }) =>

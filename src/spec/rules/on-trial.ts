@@ -5,7 +5,7 @@ import { specRule } from './rule.ts';
 export default specRule({
   id: 'spec.on-trial',
   severity: 'warning',
-  impact: 'It may not start, or not serve; how it fails was reckoned, not measured.',
+  impact: 'It may not work, and its failover times are predicted, not measured.',
   source: 'what the rehearsals of this version have shown',
   reads: ['services'],
   check: ({ cluster }) => {

@@ -12,7 +12,7 @@ import { sentence } from './wording.ts';
 export default specRule({
   id: 'spec.promise-not-kept',
   severity: 'critical',
-  impact: 'The promised service stops in exactly the failure it was to survive.',
+  impact: 'The service is down after a failure that its availability target covers.',
   source: 'hastack simulate; Galera documentation, "Weighted quorum"',
   reads: ['hosts', 'services', 'preset', 'availability'],
   check: ({ cluster }) =>
@@ -69,7 +69,7 @@ interface Domain {
 
 function domainLoss(cluster: Cluster, { quorum, kind }: Domain): readonly Reason[] {
   const { ids, members } = quorum;
-  const spread = `Spread them so that every ${kind} holds less than half, or do not promise it.`;
+  const spread = `Spread them so that every ${kind} holds less than half, or relax the target.`;
   const places = members.map((name) => own(hostNamed(cluster, name)?.domains, kind));
   // Kinds that are no failure domain of hosts (process, nic ...) need simulation; unknown words have a rule.
   if (places.every((place) => place === undefined)) return [];

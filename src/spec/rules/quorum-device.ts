@@ -48,7 +48,7 @@ function lacking(members: readonly string[]): Hit {
     message: `Pacemaker has ${members.length} members (${members.join(', ')}) and no quorum device.`,
     impact:
       members.length === 2
-        ? 'When they lose each other, each tries to switch the other off.'
+        ? 'After a partition, each tries to fence the other.'
         : 'With half of them lost, the others fence nobody and start nothing.',
     remediation: 'Give a host that is no member the role arbiter, and write services: { qdevice: true }.',
   };

@@ -57,7 +57,7 @@ function judge(cluster: Cluster, quorum: Quorum): Pick<Hit, 'severity' | 'impact
     // Who has no third server cannot add one.
     const all = cluster.hosts.length < ENOUGH && quorum.members.join() === controlHosts(cluster).join();
     const alone = all
-      ? ` With two servers one of them runs the cloud: take the role control from ${quorum.members[1] ?? ''}.`
+      ? ` With two servers, use one controller: take the role control from ${quorum.members[1] ?? ''}.`
       : '';
     return {
       severity: 'critical',

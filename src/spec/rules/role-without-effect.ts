@@ -11,7 +11,7 @@ import { membersOf, specRule } from './rule.ts';
 export default specRule({
   id: 'spec.role-without-effect',
   severity: 'warning',
-  impact: 'Nothing comes to the host for it, although somebody meant it to.',
+  impact: 'No service is deployed for this role.',
   source: 'the presets: hastack init --preset',
   reads: ['hosts', 'services', 'preset'],
   check: (input) => ROLES.flatMap((role) => judge(input, role)),

@@ -7,7 +7,7 @@ const IDS = 255;
 export default specRule({
   id: 'spec.router-id-collision',
   severity: 'critical',
-  impact: 'Two VIPs take each other for one: both flap between hosts.',
+  impact: 'The two VRRP instances conflict, and both VIPs flap between hosts.',
   source: 'RFC 9568 (VRRP), section 5.2.3',
   reads: ['vips'],
   check: ({ spec }) => {

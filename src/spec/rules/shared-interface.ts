@@ -76,7 +76,7 @@ function together(place: Place, other: Place): Judged {
       ? [{ place: port, found: besideVlan(port, vlan) }]
       : [];
   }
-  const separate = `a second card, or a VLAN such as ${name}.120`;
+  const separate = `a second NIC, or a VLAN such as ${name}.120`;
   const port = place.port ? place : other;
   if (port.port) {
     const shareable = place.host.links === undefined && place.port !== other.port && !port.addressed;

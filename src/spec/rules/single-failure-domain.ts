@@ -6,7 +6,7 @@ import { specRule } from './rule.ts';
 export default specRule({
   id: 'spec.single-failure-domain',
   severity: 'warning',
-  impact: 'One fault of it takes the whole control plane.',
+  impact: 'A single failure there takes down the whole control plane.',
   source: 'OpenStack High Availability Guide, introduction',
   reads: ['hosts'],
   check: ({ cluster }) => {

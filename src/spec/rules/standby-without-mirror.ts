@@ -14,7 +14,7 @@ export default specRule({
       ? [
           {
             path: ['services', 'rabbitmq', 'mode'],
-            message: 'RabbitMQ is to wait on one host for the other, without a mirrored file system (drbd).',
+            message: 'RabbitMQ is to wait on one host for the other, without a replicated file system (drbd).',
             remediation: 'Remove `mode`: its members then share the work and the data.',
           },
         ]

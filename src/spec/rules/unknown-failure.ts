@@ -8,7 +8,7 @@ const PARTS = ['process', 'host', 'nic', 'disk', 'network'];
 export default specRule({
   id: 'spec.unknown-failure',
   severity: 'critical',
-  impact: 'The promise cannot be judged.',
+  impact: 'The availability target cannot be checked.',
   source: 'the spec itself',
   reads: ['availability', 'hosts'],
   check: ({ spec }) => {

@@ -7,7 +7,7 @@ import { knownInstead } from './wording.ts';
 export default specRule({
   id: 'spec.unknown-tier',
   severity: 'critical',
-  impact: 'Nothing is promised for the capability: no drill judges it.',
+  impact: 'The capability has no availability target, so no drill checks it.',
   source: 'the spec itself',
   reads: ['availability'],
   check: ({ spec }) => {

@@ -6,7 +6,7 @@ import { misspeltNetworks } from './unknown-reference.ts';
 export default specRule({
   id: 'spec.unused-network',
   severity: 'warning',
-  impact: 'Nothing is carried there, although somebody meant it to be.',
+  impact: 'The network carries no traffic.',
   source: 'the spec itself',
   reads: ['networks', 'uses', 'vips', 'hosts'],
   check: ({ spec, cluster }) => {

@@ -61,7 +61,13 @@ function share({ services }: ClusterSpec): readonly UsedAddress[] {
   const address = typeof drbd === 'object' ? own(drbd, 'share') : undefined;
   if (typeof address !== 'string') return [];
   return [
-    { kind: 'share', owner: 'the share of the mirror', network: '', address, path: ['services', 'drbd', 'share'] },
+    {
+      kind: 'share',
+      owner: 'the NFS share of the DRBD pair',
+      network: '',
+      address,
+      path: ['services', 'drbd', 'share'],
+    },
   ];
 }
 

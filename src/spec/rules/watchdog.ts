@@ -8,7 +8,7 @@ import type { Hit } from './rule.ts';
 export default specRule({
   id: 'spec.watchdog',
   severity: 'warning',
-  impact: 'When the host and its board die together, its instances stay off until it is back.',
+  impact: 'When the host and its BMC fail together, its instances stay off until it is back.',
   source: 'Pacemaker Explained, "Cluster Options" (stonith-watchdog-timeout); sbd(8)',
   reads: ['hosts', 'services', 'preset'],
   check: ({ cluster }) =>
@@ -37,7 +37,7 @@ function hitOf(cluster: Cluster, host: Host): Hit {
     severity: 'info',
     impact: 'Its instances end with it, although nothing is wrong with the host.',
     message: `${host.name} resets itself when the control hosts have no majority for a minute.`,
-    remediation: 'Nothing, if its board loses its power with the host. Else remove the line.',
+    remediation: 'Nothing, if its BMC loses power with the host. Else remove the line.',
   };
 }
 
@@ -45,5 +45,5 @@ function whyUnused(cluster: Cluster, { name, bmc }: Host): string | undefined {
   if (!('instance-ha' in cluster.services)) return 'nothing starts its instances elsewhere (instance-ha)';
   if (!remoteHosts(cluster).some((each) => each.name === name))
     return 'it is for compute hosts that are no controllers; those use theirs with instance-ha: { fencing: watchdog }';
-  return bmc === undefined ? 'it comes after a board, and none is given (bmc)' : undefined;
+  return bmc === undefined ? 'it is a fallback for a BMC, and no bmc is given' : undefined;
 }

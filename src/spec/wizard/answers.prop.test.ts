@@ -85,7 +85,7 @@ it('makes a sound spec of whatever was taken', () => {
       const expected = [
         ...(given.external === 'none' ? ['There is no external network.'] : []),
         // Only the three controllers can fence themselves.
-        ...(watched && Number(given.servers) > 3 ? [expect.stringContaining('do not run elsewhere')] : []),
+        ...(watched && Number(given.servers) > 3 ? [expect.stringContaining('are not evacuated')] : []),
         ...(given.disks === 'nfs' && fenced ? [expect.stringContaining('boot from a volume')] : []),
       ];
       expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual(expected);

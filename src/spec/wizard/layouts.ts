@@ -54,16 +54,16 @@ function named(prefix: string, count: number, roles: readonly Role[]): readonly 
 /** Who does what, for a choice and for the head of the spec. */
 export function layoutText(count: number, layout: Layout): string {
   const rest = count - ENOUGH;
-  if (count === 1) return '1 server does everything';
+  if (count === 1) return '1 all-in-one server';
   if (layout === 'drbd-pair') return '2 servers as a DRBD pair, with failover';
-  if (count === 2) return '2 servers: the first runs the cloud and keeps its data, both run instances';
+  if (count === 2) return '2 servers: the first is controller and storage host, both run instances';
   if (layout === 'storage-apart') {
-    return `${ENOUGH} servers run the cloud, ${ENOUGH} keep its data, ${rest - ENOUGH} run instances`;
+    return `${ENOUGH} controllers, ${ENOUGH} storage hosts, ${rest - ENOUGH} compute hosts`;
   }
-  if (layout === 'instances-apart') return `${ENOUGH} servers run the cloud and keep its data, ${rest} run instances`;
+  if (layout === 'instances-apart') return `${ENOUGH} controllers with storage, ${rest} compute hosts`;
   return rest === 0
-    ? `${ENOUGH} servers that all do everything`
-    : `${ENOUGH} servers run the cloud and keep its data, all ${count} run instances`;
+    ? `${ENOUGH} hyperconverged servers`
+    : `${ENOUGH} controllers with storage, all ${count} run instances`;
 }
 
 /** What it survives and what it does not, for somebody who has to decide whether that will do; in short lines. */
@@ -72,13 +72,13 @@ export function survivalText(count: number, layout: Layout): readonly string[] {
     return ['Either server may fail: the other fences it and takes over in about two minutes.'];
   if (count === 1) {
     return [
-      'Good to try and to learn. While it is off, so is everything,',
+      'For tests and training. The cloud is down while this server is,',
       'and no other server has a copy of the data.',
     ];
   }
   if (count === 2) {
     return [
-      'While the first is off, so is everything, and the data is not replicated.',
+      'The cloud is down while the first server is, and the data is not replicated.',
       'For failover, use a DRBD pair (--layout drbd-pair) or a third server.',
     ];
   }

@@ -29,8 +29,8 @@ export const hasExternal = ({ external, externalInterface: card }: Given): boole
   isThere(external) && card !== NONE;
 
 export const network: Question = {
-  asks: (given) => `In which network ${countOf(given) === 1 ? 'is it' : 'are they'}?`,
-  help: 'The one in which you log in there.',
+  asks: (given) => `Which is ${countOf(given) === 1 ? 'its' : 'their'} management network?`,
+  help: 'The network that you use for SSH.',
   usual: () => '10.10.1.0/24',
   take: (answer, given) => takeNetwork(answer, hostAddresses(given) + BESIDE_SERVERS),
 };
@@ -43,29 +43,29 @@ export const addresses: Question = {
 };
 
 export const networkInterface: Question = {
-  asks: (given) => `The network card with ${countOf(given) === 1 ? 'this address' : 'these addresses'}?`,
-  help: '`ip -brief address` names it. A server that differs is edited in the file.',
+  asks: (given) => `The NIC with ${countOf(given) === 1 ? 'this address' : 'these addresses'}?`,
+  help: '`ip -brief address` names it. If it differs between servers, edit the spec afterwards.',
   usual: () => 'eno1',
   take: (answer, given) => takeCard(answer, given, []),
 };
 
 export const data: Question = {
   asks: 'Is there a second network between the servers?',
-  help: 'A fast one for their data. Write it, or none.',
+  help: 'A fast data network for storage, tunnels and replication. Give its CIDR, or none.',
   applies: (given) => countOf(given) > 1,
   usual: () => NONE,
   take: (answer, given) => another(answer, given, { room: hostAddresses(given) + 2, others: ['network'] }),
 };
 
 export const dataAddresses: Question = {
-  asks: 'The addresses of the servers in that one?',
+  asks: "The servers' addresses on the data network?",
   applies: hasData,
   usual: (given) => exampleAddresses(given.data, countOf(given)),
   take: (answer, given) => takeServerAddresses(answer, given.data, countOf(given)),
 };
 
 export const dataInterface: Question = {
-  asks: 'The network card for it?',
+  asks: 'The NIC of the data network?',
   applies: hasData,
   usual: (given) => freeCard(given, ['interface']),
   take: (answer, given) => takeCard(answer, given, ['interface']),
@@ -89,14 +89,14 @@ export const quorumDataAddress: Question = {
 
 export const vip: Question = {
   asks: (given) => `A free address in ${given.network}?`,
-  help: 'People will find the cloud there, whichever server lives.',
+  help: 'The public VIP, for the APIs and the dashboard. It fails over between the controllers.',
   usual: (given) => freeAddress(given.network, given),
   take: (answer, given) => takeFree(answer, given.network, given),
 };
 
 export const internalVip: Question = {
   asks: (given) => `Another free address in ${inside(given)}?`,
-  help: 'The services of the cloud find each other there.',
+  help: 'The internal VIP, for traffic between services.',
   usual: (given) => freeAddress(inside(given), given),
   take: (answer, given) => takeFree(answer, inside(given), given),
 };
@@ -129,8 +129,8 @@ export const dnsName: Question = {
 };
 
 export const external: Question = {
-  asks: 'In which network shall people reach the instances?',
-  help: 'That of the servers, or another one on a second NIC or a VLAN. Or none.',
+  asks: 'Which is the external network, for floating IPs?',
+  help: 'The management network, or another one on a second NIC or a VLAN. Or none.',
   usual: (given) => ('value' in beside(given.network, given) ? given.network : NONE),
   take: (answer, given) => {
     const taken = takeNetwork(answer, LEAST_EXTERNAL);
@@ -145,8 +145,8 @@ function beside(answer: string, given: Given): Taken {
 }
 
 export const externalInterface: Question = {
-  asks: (given) => `The network card of ${namesWith('network', given)} for that?`,
-  help: 'One without an address, which the cloud takes whole. With only one NIC, name that one. Or none.',
+  asks: (given) => `The external NIC of ${namesWith('network', given)}?`,
+  help: 'One without an address; Open vSwitch takes it over. With only one NIC, name that one. Or none.',
   applies: (given) => isThere(given.external),
   usual: (given) => freeCard(given, ['interface', 'dataInterface']),
   take: (answer, given) => {
@@ -156,14 +156,14 @@ export const externalInterface: Question = {
     const other = [answer, given.dataInterface].find((card) => !isPlainCard(card));
     if (other === undefined) return { value: answer };
     return {
-      wrong: `to share ${answer}, hastack must configure ${other}, and cannot tell what that is made of`,
-      write: 'write another card, or none; then see docs/guide/networking.md',
+      wrong: `to share ${answer}, hastack must configure ${other}, but does not know its member NICs`,
+      write: 'write another NIC, or none; then see docs/guide/networking.md',
     };
   },
   tells: (given) => {
     if (sharesCard(given))
       return [`Then apply moves the servers' addresses from ${given.interface} to a bridge on it.`];
-    return given.externalInterface === NONE ? ['Then only the dashboard shows the instances.'] : [];
+    return given.externalInterface === NONE ? ['Then instances are reachable only through the VNC console.'] : [];
   },
 };
 
@@ -185,8 +185,8 @@ export const gateway: Question = {
 };
 
 export const floating: Question = {
-  asks: 'Free addresses there, for instances?',
-  help: 'The first and the last one. Nothing else may have any of them, nor a DHCP server give them away.',
+  asks: 'A free range there, for floating IPs?',
+  help: 'First and last address. No other machine or DHCP pool may use them.',
   applies: hasExternal,
   usual: (given) => exampleRange(given.external, given),
   take: (answer, given) => takeRange(answer, given.external, given),
@@ -214,12 +214,12 @@ const CARD = /^[A-Za-z0-9][A-Za-z0-9._@-]{0,14}$/;
 
 function takeCard(answer: string, given: Given, others: readonly Key[]): Taken {
   if (!CARD.test(answer)) {
-    return { wrong: `${quoted(answer)} is not the name of a network card`, write: 'write it like eno1 or enp5s0' };
+    return { wrong: `${quoted(answer)} is not an interface name`, write: 'write it like eno1 or enp5s0' };
   }
   if (!others.some((key) => given[key] === answer)) return { value: answer };
   return {
     wrong: `${answer} has the addresses of the servers`,
-    write: `write another card, or a VLAN on it, such as ${answer}.120`,
+    write: `write another NIC, or a VLAN on it, such as ${answer}.120`,
   };
 }
 

@@ -65,8 +65,8 @@ export function answersOf(servers: readonly SeenServer[]): SeenAnswers {
       ...(management === undefined ? [`the servers are in different networks: ${listed([...new Set(own.map((place) => place?.network ?? 'none'))])}`] : []),
       ...unevenMemory(servers),
       ...otherCards(servers, own, { usual: management?.card, shared: shared !== undefined }),
-      ...(shared === undefined ? [] : [`no other network card is free on all of them: instances share ${shared}, which apply puts into a bridge`]),
-      ...(free === undefined ? ['no network card without an address is free on all of them: instances are not reached from outside until there is one'] : []),
+      ...(shared === undefined ? [] : [`no other NIC is free on all of them: instances share ${shared}, which apply puts into a bridge`]),
+      ...(free === undefined ? ['no NIC without an address is free on all of them: there are no floating IPs until you add one'] : []),
       ...servers.filter(({ board }) => board).map(({ name }) => `${name} has a BMC, which fencing can use (--bmc-addresses)`),
       ...(disks === 'file' ? [`no empty disk on each of the first ${plural(Math.min(ENOUGH, servers.length), 'server')}: Ceph can use a file instead, DRBD cannot`] : []),
     ],
@@ -80,7 +80,7 @@ function unevenMemory(servers: readonly SeenServer[]): readonly string[] {
   const small = bySize.findLast((server) => servers.indexOf(server) >= ENOUGH);
   if (large === undefined || small === undefined || large.memoryGiB < 1.5 * small.memoryGiB) return [];
   return [
-    `${large.name} runs the cloud with ${large.memoryGiB} GiB, ${small.name} instances with ${small.memoryGiB}: name the smaller servers first`,
+    `${large.name} would be a controller with ${large.memoryGiB} GiB, ${small.name} a compute host with ${small.memoryGiB}: name the smaller servers first`,
   ];
 }
 

@@ -55,7 +55,7 @@ export const servers: Question = {
 };
 
 export const layout: Question = {
-  asks: 'What shall they do?',
+  asks: 'Which roles should they have?',
   help: 'An instance is a virtual machine of your users.',
   applies: (given) => layoutsFor(countOf(given)).length > 1,
   needs: '--servers 2, or 5 or more',
@@ -71,9 +71,9 @@ export const layout: Question = {
 };
 
 const LAYOUT_HINTS: Readonly<Record<Layout, string>> = {
-  'instances-apart': 'busy instances do not slow the cloud itself',
-  together: 'more capacity for instances, which share memory and processors with the cloud',
-  'storage-apart': 'for much data: its servers do nothing else',
+  'instances-apart': 'busy instances do not slow the control plane',
+  together: 'more capacity for instances, which share memory and CPUs with the control plane',
+  'storage-apart': 'dedicated storage hosts, for large amounts of data',
   'drbd-pair': 'each needs a BMC and an empty disk',
 };
 
@@ -81,8 +81,8 @@ export const names: Question = {
   asks: (given) => (countOf(given) === 1 ? 'Its name?' : 'Their names?'),
   help: (given) => {
     if (countOf(given) === 1) return 'It becomes its hostname.';
-    const next = layoutOf(given) === 'storage-apart' ? `, the next ${ENOUGH} keep its data` : '';
-    return `${countOf(given) > ENOUGH ? `The first ${ENOUGH} run the cloud${next}. ` : ''}They become their hostnames.`;
+    const next = layoutOf(given) === 'storage-apart' ? `, the next ${ENOUGH} are storage hosts` : '';
+    return `${countOf(given) > ENOUGH ? `The first ${ENOUGH} are controllers${next}. ` : ''}They become their hostnames.`;
   },
   usual: (given) =>
     serversOf(countOf(given), layoutOf(given))

@@ -35,20 +35,20 @@ function storage(given: Given): readonly string[] {
       `cinder: { store: nfs, server: ${JSON.stringify(given.nfsVolumes)} }`,
     ];
   }
-  const locks = countOf(given) < ENOUGH ? [] : ['# lets several servers look after one volume', 'etcd: true'];
+  const locks = countOf(given) < ENOUGH ? [] : ['# distributed locks, so that Cinder runs active/active', 'etcd: true'];
   return [...ceph(given), 'glance: { store: ceph }', ...locks];
 }
 
 function ceph(given: Given): readonly string[] {
   if (given.disks === EXISTING) {
     return [
-      '# keeps images and the disks of instances: yours, by its ceph.conf and the keyrings beside it (docs/guide/storage.md)',
+      '# images, volumes and instance disks on your Ceph: its ceph.conf, with the keyrings beside it (docs/guide/storage.md)',
       'ceph: { existing: { config: ceph/ceph.conf } }',
     ];
   }
   const where = given.disks === 'file' ? 'in a file of this size' : 'on empty disks only';
   return [
-    `# keeps images and the disks of instances: ${replicasText(given)}, ${where}`,
+    `# images, volumes and instance disks: ${replicasText(given)}, ${where}`,
     `ceph: { ${DEVICES[given.disks] ?? ''} }`,
   ];
 }

@@ -12,8 +12,8 @@ export const usesNfs = (given: Given): boolean => given.disks === NFS;
 export const hasExternalStorage = (given: Given): boolean => usesNfs(given) || given.disks === EXISTING;
 
 export const disks: Question = {
-  asks: 'Where shall images and the disks of instances be kept?',
-  help: 'A disk that holds anything is never touched.',
+  asks: 'Where should images and instance disks be stored?',
+  help: 'hastack never uses a disk that holds data.',
   usual: () => 'empty',
   choices: diskChoices,
   take: (answer, given) => chosen(answer, diskChoices(given)),
@@ -35,12 +35,12 @@ function diskChoices(given: Given): readonly Choice[] {
     },
     { value: 'ssd', label: 'Only on empty SSDs and NVMe disks there' },
     { value: 'hdd', label: 'Only on empty hard disks there' },
-    { value: 'file', label: 'There is no empty disk: in a file on the system disk', hint: 'slow; to try it' },
+    { value: 'file', label: 'There is no empty disk: in a file on the system disk', hint: 'slow; for tests only' },
   ];
   if (layoutOf(given) === 'storage-apart') return own;
   const existing = {
     value: EXISTING,
-    label: 'In a Ceph that we have already',
+    label: 'In an existing Ceph cluster',
     hint: '`hastack check` says which files it needs',
   };
   const nfs = { value: NFS, label: 'On a NAS, by NFS', hint: 'a single point of failure' };

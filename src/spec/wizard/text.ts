@@ -30,10 +30,10 @@ export function cloudText(given: Given): string {
   );
 }
 
-/** `3 servers that all do everything`. */
+/** `3 hyperconverged servers`. */
 export function shapeOf(given: Given): string {
   const shape = layoutText(countOf(given), layoutOf(given));
-  return hasExternalStorage(given) ? shape.replace(/ and keeps? its data/, '') : shape;
+  return hasExternalStorage(given) ? shape.replace(/ with storage| and storage host/, '') : shape;
 }
 
 export function presetOf(given: Given): string {
@@ -53,35 +53,35 @@ function networks(given: Given): string {
   const { network, data, external } = given;
   return [
     'networks:',
-    `  # ${isThere(data) ? 'you and the users of the cloud reach the servers here' : 'the servers, for everything: you, the users of the cloud, data'}`,
+    `  # ${isThere(data) ? 'SSH, APIs and dashboard' : 'SSH, APIs and dashboard, storage, tunnels and replication'}`,
     `  management: { cidr: ${network}, interface: ${word(given.interface)} }`,
     ...(isThere(data)
       ? [
-          '  # the servers among themselves: data, and what instances say to each other',
+          '  # storage, tunnels, replication and traffic between services',
           `  data: { cidr: ${data}, interface: ${word(given.dataInterface)} }`,
         ]
       : []),
     ...(hasExternal(given)
       ? [
-          `  # people reach the instances here, at the addresses of \`floating\`; ${sharesCard(given) ? 'they share the card of the servers' : 'the cloud takes the whole card, which has no address'}`,
+          `  # floating IPs of instances; ${sharesCard(given) ? 'shares the management NIC' : 'Open vSwitch takes over this NIC, which must have no address'}`,
           `  external: { cidr: ${external}, zone: edge, interface: ${word(given.externalInterface)}, gateway: ${given.gateway}, floating: ${given.floating} }`,
         ]
       : []),
   ].join('\n');
 }
 
-const PREPARE = `# hastack configures the interfaces of the servers, and puts a bridge on the shared card: docs/guide/networking.md
+const PREPARE = `# hastack configures the interfaces of the servers, and puts a bridge on the shared NIC: docs/guide/networking.md
 prepare: { network: true }`;
 
 function vips(given: Given): string {
   const { vip, internalVip, dnsName, data } = given;
   const name = dnsName === NONE ? '' : `, name: ${word(dnsName)}`;
-  const several = countOf(given) < ENOUGH && !isPair(given) ? '' : ': they move to a living server when theirs fails';
-  return `# Addresses of the cloud that no server has for itself${several}.
+  const several = countOf(given) < ENOUGH && !isPair(given) ? '' : ', which fail over between the controllers';
+  return `# Virtual IPs${several}.
 vips:
-  # for people and their programs${name === '' ? '; with a name in your DNS: name: cloud.example.org' : ''}
+  # APIs and dashboard${name === '' ? '; with a name in your DNS: name: cloud.example.org' : ''}
   public: { network: management, address: ${vip}${name} }
-  # for the services among themselves
+  # traffic between services
   internal: { network: ${isThere(data) ? 'data' : 'management'}, address: ${internalVip} }`;
 }
 
@@ -98,10 +98,8 @@ function hosts(given: Given): string {
     const addresses = `{ management: ${own?.[index] ?? ''}${second} }`;
     return `  ${`${names[index] ?? ''}:`.padEnd(width)}{ roles: [${roles.join(', ')}], addresses: ${addresses}${bmc(given, bmcs?.[index])} }`;
   });
-  return `# The servers. One whose network cards have other names says so: interfaces: { management: enp5s0 }${
-    count < ENOUGH
-      ? ''
-      : '\n# What they share and lose together, as racks and power feeds: domains: { rack: r1, power: a }'
+  return `# The servers. If a host's NICs have other names, add: interfaces: { management: enp5s0 }${
+    count < ENOUGH ? '' : '\n# Failure domains, such as racks and power feeds: domains: { rack: r1, power: a }'
   }
 hosts:
 ${[...lines, ...quorumHost(given)].join('\n')}`;
@@ -128,9 +126,9 @@ function targets(given: Given): readonly string[] {
   return countOf(given) < ENOUGH ? [] : [availability('keepalived', 'host')];
 }
 
-const LAST = `# Who else may read the passwords of this cloud and its state: age public keys (age-keygen makes one).
+const LAST = `# age public keys (from age-keygen) of other operators who may decrypt the secrets and the state.
 # recipients: [age1...]
 
-# ssh: { user: debian }             # root unless given; sudo must not ask this one for a password
+# ssh: { user: debian }             # default: root; any other user needs passwordless sudo
 # ntp: [ntp.example.org]            # time servers
-# dns: [10.10.1.1]                  # resolvers of the servers`;
+# dns: [10.10.1.1]                  # DNS resolvers of the hosts`;

@@ -87,7 +87,7 @@ describe('local disks', () => {
   it('still make apply refuse the promise without instance HA', async () => {
     const { file, outcomes } = await simulated('local-disks', ['instance-ha: true', 'instance-ha: false']);
     expect(outcomes).toEqual(['3 image no-instance-ha']);
-    await expect(warningsOfApply(file)).rejects.toThrow(/promises instance-survival/);
+    await expect(warningsOfApply(file)).rejects.toThrow(/requires instance-survival/);
   });
 
   it('are lost with rebuild: true', async () => {

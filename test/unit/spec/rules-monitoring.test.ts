@@ -18,7 +18,7 @@ const CASES: readonly RuleCase[] = [
     why: 'nobody outside',
     edits: [['  keystone: {', '  monitoring: { webhook: "https://chat.example.org/hook" }\n  keystone: {']],
     line: 'monitoring:',
-    says: /Nobody outside notices/,
+    says: /no heartbeat/,
     follow: [['org/hook" }', 'org/hook", heartbeat: "https://alive.example.org/1" }']],
   },
   {
@@ -39,7 +39,7 @@ const CASES: readonly RuleCase[] = [
     why: 'nothing is measured',
     edits: [['  keystone: {', '  exporters: false\n  monitoring: { webhook: "https://a.example.org" }\n  keystone: {']],
     line: 'exporters:',
-    says: /nothing to look at/,
+    says: /no metrics/,
     follow: [['  exporters: false\n', '']],
   },
 ];

@@ -22,7 +22,7 @@ const CASES: readonly RuleCase[] = [
       [', bmc: { kind: redfish, address: 10.9.0.12 }', ''],
     ],
     line: 'ctl2:',
-    says: /cannot switch ctl2 off/,
+    says: /cannot fence ctl2/,
     follow: [['data: 10.2.0.12 }', 'data: 10.2.0.12 }, bmc: { kind: redfish, address: 10.9.0.12 }']],
   },
   {
@@ -36,7 +36,7 @@ const CASES: readonly RuleCase[] = [
       ],
     ],
     line: 'cmp1:',
-    says: /Instances of cmp1 do not run elsewhere/,
+    says: /Instances of cmp1 are not evacuated/,
     follow: [['data: 10.2.0.21 }', 'data: 10.2.0.21 }, bmc: { kind: redfish, address: 10.9.0.21 }']],
   },
   {

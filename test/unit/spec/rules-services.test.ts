@@ -52,7 +52,7 @@ const SERVICES: readonly RuleCase[] = [
     why: 'two of them without the same data',
     edits: [['  keystone: {', '  rabbitmq: { mode: active-standby }\n  keystone: {']],
     line: 'rabbitmq: {',
-    says: /without a mirrored file system/,
+    says: /without a replicated file system/,
     follow: [['{ mode: active-standby }', 'true']],
   },
   {
@@ -127,7 +127,7 @@ const SERVICES: readonly RuleCase[] = [
     why: 'two kinds of database',
     edits: [['  keystone: {', '  drbd: { hosts: [ctl1, ctl2] }\n  mariadb: true\n  keystone: {']],
     line: 'mariadb:',
-    says: /either in Galera or on the mirror/,
+    says: /either in Galera or on DRBD/,
     follow: [['  mariadb: true\n', '']],
   },
   {
@@ -146,7 +146,7 @@ const SERVICES: readonly RuleCase[] = [
       ['  keystone: {', '  drbd: { hosts: [ctl1, ctl2] }\n  rabbitmq: { hosts: [ctl1, ctl3] }\n  keystone: {'],
     ],
     line: 'rabbitmq:',
-    says: /rabbitmq has its data on the mirror, which ctl1 and ctl2 have/,
+    says: /rabbitmq has its data on DRBD, which is on ctl1 and ctl2/,
     follow: [['  rabbitmq: { hosts: [ctl1, ctl3] }\n', '']],
   },
   {

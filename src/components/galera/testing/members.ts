@@ -50,8 +50,8 @@ export function told(verdict: RecoveryVerdict): readonly string[] {
   return verdict.kind === 'wait' ? [`wait: ${verdict.reason}`] : ['nothing', ...verdict.left];
 }
 
-export const START = 'start the cluster from this copy';
+export const START = 'bootstrap the cluster from this member';
 export const FRESH = `${START}, under a new UUID`;
 export const JOIN = 'join the running cluster';
-export const ASIDE = 'set its data aside and take a full copy from the running cluster';
+export const ASIDE = 'set its data aside and rejoin by SST';
 export const STOP = 'stop MariaDB, which serves nothing';
