@@ -1,6 +1,9 @@
 // The resolvers of the spec: written when there are any, and before the package sources are needed.
 import { expect, it } from 'vitest';
 import { fakeIdentity } from '../../test/support/fake-identity.ts';
+import { runShell } from '../../test/support/run-shell.ts';
+import { scratchRoot } from '../../test/support/scratch-root.ts';
+import { fileKind } from '../resources/file-kind.ts';
 import { sampleCluster } from '../../test/support/sample-cluster.ts';
 import { clusterComponents, desiredState } from '../run/desired.ts';
 import type { FileDesired } from '../resources/file.ts';
@@ -39,4 +42,17 @@ it('puts the text of the key of a mirror where the sources name it', () => {
   const state = stateOf([], { mirror: 'http://mirror.example.org/debian', key });
   expect(fileOn(state, '/etc/apt/keyrings/hastack.asc')).toBe(key);
   expect(fileOn(state, '/etc/apt/sources.list.d/debian.sources')).toContain('Signed-By: /etc/apt/keyrings/hastack.asc');
+});
+
+it.each([
+  ['/usr/lib/dhcpcd/dhcpcd-hooks/00-hastack', 'case $skip_hooks in *resolv.conf*) ;; *) echo rewritten ;; esac'],
+  ['/etc/dhcp/dhclient-enter-hooks.d/zz-hastack', 'make_resolv_conf'],
+])('%s stops the DHCP client only while the file is ours', (path, lease) => {
+  const state = stateOf(['10.0.0.1']);
+  const { root, write } = scratchRoot(fileKind);
+  const hook = fileOn(state, path)?.replace('/etc/', `${root}/etc/`);
+  const renew = (): string => runShell(`make_resolv_conf() { echo rewritten; }\n${hook}\n${lease}`).stdout;
+  expect(renew()).toBe('rewritten\n');
+  write('/etc/resolv.conf', fileOn(state, '/etc/resolv.conf') ?? '');
+  expect(renew()).toBe('');
 });

@@ -18,6 +18,7 @@ export function contentBytes(desired: FileContent): Buffer {
 
 export function readFilesScript(items: readonly FileDesired[]): string {
   const files = items.flatMap((item, index) => (item.type === 'file' ? [{ item, index }] : []));
+  const whole = files.filter(({ item }) => item.keep === undefined);
   const links = items.flatMap((item, index) => (item.type === 'symlink' ? [{ item, index }] : []));
   return [
     READ_FUNCTIONS,
@@ -25,13 +26,14 @@ export function readFilesScript(items: readonly FileDesired[]): string {
     ...items.map(({ path }, index) => sh`p=${path}; [ -e "$p" ] || [ -L "$p" ] && set -- "$@" "$p" && k="$k ${index}"`),
     `[ $# -eq 0 ] || stat -c '%F|%a|%U|%G|%u|%g|%n' -- "$@" | numbered`,
     'set --',
-    ...files.map(({ item }) => sh`p=${item.path}; [ -f "$p" ] && [ ! -L "$p" ] && set -- "$@" "$p"`),
+    ...whole.map(({ item }) => sh`p=${item.path}; [ -f "$p" ] && [ ! -L "$p" ] && set -- "$@" "$p"`),
     `[ $# -eq 0 ] || sha256sum -- "$@" 2>/dev/null | while IFS= read -r l; do`,
     `s=\${l%% *}; s=\${s#\\\\}; case "\${l#*  }" in`,
-    ...files.map(
+    ...whole.map(
       ({ item, index }) => sh`${escapedBySha256sum(item.path)}) ${raw(sumCall(item))} ${index} "$s" ${item.path} ;;`,
     ),
     'esac; done',
+    ...files.filter(({ item }) => item.keep !== undefined).map(({ item, index }) => readUpToMarker(item, index)),
     ...links.map(({ item, index }) => sh`p=${item.path}; [ ! -L "$p" ] || link ${index} "$p"`),
     ...files.flatMap(({ item: { interim }, index }) =>
       interim === undefined ? [] : [sh`[ ! -e ${interim.whileExists} ] || echo ${index} interim`],
@@ -39,6 +41,15 @@ export function readFilesScript(items: readonly FileDesired[]): string {
     `echo ${END_MARK}`,
     '',
   ].join('\n');
+}
+
+function readUpToMarker(item: FileContent, index: number): string {
+  const marker = item.content.trimEnd().split('\n').at(-1) ?? '';
+  const managed = sh`awk -v marker=${marker} '{ print } $0 == marker { exit }' "$p"`;
+  return `${sh`p=${item.path}`}; if [ -f "$p" ] && [ ! -L "$p" ]; then
+s=$(${managed} | sha256sum); sum ${index} "\${s%% *}"
+[ "\${s%% *}" = ${sha256Hex(contentBytes(item))} ] || { printf '${index} text '; ${managed} | head -c ${SHOWN_BYTES} | ${MASK_COMMAND} | base64 -w0; echo; }
+fi`;
 }
 
 /** Secret files print their hash only, whatever it is. */
@@ -85,9 +96,20 @@ else
 ${parentScript(path)}
 ${sh`rm -f -- ${temporary}`}
 ${withBytes(`(umask 077; set -C; ${sh`base64 -d >${temporary}`})`, bytes)}
-${sh`chown -- ${`${owner}:${group}`} ${temporary}; chmod -- ${mode} ${temporary}`}
+${keepScript(desired, temporary)}${sh`chown -- ${`${owner}:${group}`} ${temporary}; chmod -- ${mode} ${temporary}`}
 ${validateScript(desired.validate, temporary)}${sh`sync -- ${temporary}`}
 ${sh`mv -fT -- ${temporary} ${path}`}
+fi
+`;
+}
+
+function keepScript({ keep, path }: FileContent, candidate: string): string {
+  if (keep === undefined) return '';
+  return `${sh`if [ -f ${path} ]; then`}
+kept=$(${sh`set -- ${candidate} ${path}`}
+${keep}
+) || exit
+${sh`[ -z "$kept" ] || printf '%s\\n' "$kept" >>${candidate}`}
 fi
 `;
 }

@@ -21,6 +21,11 @@ export interface FileOptions {
   readonly validate?: string;
   /** A wrong one may keep everybody from logging in: taken back unless a new connection confirms it. */
   readonly guarded?: boolean;
+  /**
+   * For a file that the operator adds to. The content's last line is a marker, and what follows it on the host is not compared.
+   * On a write this script prints what to keep: `$1` holds the new content, `$2` is the old file.
+   */
+  readonly keep?: string;
   readonly notifies?: readonly ResourceId[];
 }
 
@@ -44,6 +49,7 @@ export interface FileContent {
   readonly secrets: readonly string[];
   readonly validate?: string;
   readonly guarded?: boolean;
+  readonly keep?: string;
   /** The content instead, as long as that path exists on the host. Units that the file notifies do not notice the switch. */
   readonly interim?: { readonly whileExists: string; readonly content: string };
 }
@@ -74,6 +80,7 @@ export function file(options: FileOptions): Resource<FileDesired> {
     secret: options.secret ?? false,
     secrets: options.secrets ?? [],
     ...(options.validate === undefined ? {} : { validate: options.validate }),
+    ...(options.keep === undefined ? {} : { keep: options.keep }),
     ...(options.guarded === undefined ? {} : { guarded: options.guarded }),
   });
 }

@@ -7,6 +7,7 @@ import { directory } from '../../resources/file.ts';
 import { stopLeftoverPortal } from '../desktops/leftover.ts';
 import { hostname } from '../../resources/hostname.ts';
 import { clockResources } from './clock.ts';
+import { cloudInitDropIn } from './cloud-init.ts';
 import { hostsFile } from './hosts-file.ts';
 import { journal, kernelSettings, limits } from './kernel.ts';
 import { oomProtection } from './oom.ts';
@@ -28,6 +29,7 @@ export default component({
 
 function baseResources(ctx: HostContext): readonly Resource[] {
   return [
+    cloudInitDropIn(),
     hostname(ctx.host.name),
     hostsFile(ctx),
     directory({ path: '/etc/hastack' }),
