@@ -1,6 +1,7 @@
 // apt reaches its sources, and they have what the cluster is made of.
+import { runStampPath } from '../resources/run.ts';
 import { hostCheck, onEachHost } from './check.ts';
-import type { Outcome } from './check.ts';
+import type { HostHit, Outcome } from './check.ts';
 
 /** A package of every deployment that no smaller derivative of Debian lacks by accident. */
 export const KEY_PACKAGES = ['mariadb-server', 'keystone'];
@@ -11,7 +12,7 @@ export default hostCheck({
   impact: 'Nothing can be installed.',
   source: 'sources.list(5), apt-cache(8) policy',
   check: (input) =>
-    onEachHost(input, 'packages', (host, { sources, candidates, lists }): readonly Outcome[] => {
+    onEachHost(input, 'packages', (host, { sources, candidates, lists, staleFirmware }): readonly Outcome[] => {
       const place = { path: input.cluster.apt.mirror === undefined ? ['hosts', host.name] : ['apt'], host: host.name };
       const failed = sources
         .filter((each) => !each.reachable)
@@ -23,7 +24,8 @@ export default hostCheck({
         }));
       if (failed.length > 0) return failed;
       const lacking = KEY_PACKAGES.filter((name) => candidates[name] === undefined);
-      if (lacking.length === 0) return [];
+      if (lacking.length === 0)
+        return staleFirmware === undefined ? [] : [{ ...place, ...withoutUpdates(host.name, staleFirmware) }];
       if (!lists || input.cluster.apt.mirror !== undefined) {
         return [{ missing: `package lists of ${host.name} (apt-get update did not run there yet)` }];
       }
@@ -37,3 +39,12 @@ export default hostCheck({
       ];
     }),
 });
+
+function withoutUpdates(host: string, packages: readonly string[]): Omit<HostHit, 'path'> {
+  return {
+    severity: 'warning',
+    impact: 'CPU microcode and device firmware get no security updates.',
+    message: `The package sources of ${host} lack the component non-free-firmware, which ${packages.join(', ')} came from.`,
+    remediation: `Add it to the sources. With apt.mirror, add it to the mirror, delete ${runStampPath('apt-update')} on the host and apply.`,
+  };
+}

@@ -20,6 +20,8 @@ export interface PackageFacts {
   readonly candidates: Readonly<Record<string, string>>;
   /** The host has package lists at all. */
   readonly lists: boolean;
+  /** Installed packages of non-free-firmware, when the lists lack that component. */
+  readonly staleFirmware?: readonly string[];
 }
 
 const SECONDS = 20;
@@ -29,7 +31,9 @@ export const packageSource: Gatherer<PackageFacts> = {
   read: (request) => ({ text: script(request), timeout: 90 }),
   parse(output) {
     const lines = wholeLines(output);
+    const staleFirmware = linesOf(lines, 'firmware');
     return {
+      ...(staleFirmware.length === 0 ? {} : { staleFirmware }),
       sources: [
         ...linesOf(lines, 'reached').map((url) => ({ url, reachable: true, detail: '' })),
         ...linesOf(lines, 'failed').map((line) => {
@@ -55,6 +59,8 @@ for url in $urls; do
   else echo "failed $url $(grep -v -e '^Err:' -e '^E: Download Failed' "$d/said" | tail -n 1)"; fi
 done
 ls /var/lib/apt/lists | grep -q Packages && echo 'lists yes' || echo 'lists no'
+ls /var/lib/apt/lists | grep -q non-free-firmware ||
+  dpkg-query -Wf '\${db:Status-Status} \${Section} \${Package}\\n' | sed -n 's|^installed non-free-firmware/[^ ]*|firmware|p'
 ${sh`LC_ALL=C apt-cache policy ${packages}`} 2>/dev/null | sed 's/^/policy /'
 echo ${END}
 `;

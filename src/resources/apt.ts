@@ -3,11 +3,12 @@
 import { createHash } from 'node:crypto';
 import type { AptOptions } from '../model/cluster.ts';
 import type { Resource } from '../model/resource.ts';
+import { sh } from '../remote/shell.ts';
 import { absent, file } from './file.ts';
 import { LOCK_SECONDS, PATIENTLY } from './packages-scripts.ts';
 import { runOnce } from './run.ts';
 
-const COMPONENTS = 'main';
+const FIRMWARE_SOURCES = '/etc/apt/sources.list.d/hastack-firmware.sources';
 const KEYRING = '/etc/apt/keyrings/hastack.asc';
 const DEBIAN_KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
@@ -15,8 +16,10 @@ const DEBIAN_KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 export function aptSources(options: AptOptions, suite = 'trixie'): readonly Resource[] {
   const files = [...proxyFiles(options), ...keyFiles(options), ...sourceFiles(options, suite)];
   if (files.length === 0) return [];
-  const stamp = createHash('sha256').update(JSON.stringify(files)).digest('hex');
-  return [...files, runOnce({ name: 'apt-update', stamp, script: UPDATE, timeout: LOCK_SECONDS + 300 })];
+  const firmware = options.mirror === undefined ? '' : addFirmware(sources(options, suite, 'non-free-firmware'));
+  const stamp = createHash('sha256').update(JSON.stringify(files)).update(firmware).digest('hex');
+  const script = `export LC_ALL=C.UTF-8\n${PATIENTLY}\n${firmware}${UPDATE} || { printf '%s\\n' "$out"; exit 100; }\n`;
+  return [...files, runOnce({ name: 'apt-update', stamp, script, timeout: LOCK_SECONDS + 300 })];
 }
 
 /** Prefers (or, with a negative priority, refuses) versions of packages. */
@@ -34,10 +37,15 @@ export function aptPin(options: {
   });
 }
 
-const UPDATE = `export LC_ALL=C.UTF-8
-${PATIENTLY}
-patiently apt-get -q -o APT::Update::Error-Mode=any update || { printf '%s\\n' "$out"; exit 100; }
+const UPDATE = 'patiently apt-get -q -o APT::Update::Error-Mode=any update';
+
+/** Microcode and NIC firmware. A partial mirror lacks the component, and apt would then reject its `main` too. */
+function addFirmware(content: string): string {
+  return `${sh`printf %s ${content} >${FIRMWARE_SOURCES}; chmod 644 ${FIRMWARE_SOURCES}`}
+if ${UPDATE}; then exit 0; fi
+${sh`rm -f ${FIRMWARE_SOURCES}`}
 `;
+}
 
 function proxyFiles(options: AptOptions): readonly Resource[] {
   if (options.proxy === undefined) return [];
@@ -55,15 +63,19 @@ function keyFiles(options: AptOptions): readonly Resource[] {
 
 function sourceFiles(options: AptOptions, suite: string): readonly Resource[] {
   if (options.mirror === undefined) return [];
-  const keyring = options.key === undefined ? DEBIAN_KEYRING : KEYRING;
-  const security = options.securityMirror ?? 'http://deb.debian.org/debian-security';
-  const content =
-    stanza({ uri: options.mirror, suites: `${suite} ${suite}-updates`, keyring }) +
-    '\n' +
-    stanza({ uri: security, suites: `${suite}-security`, keyring });
+  const content = sources(options, suite, 'main');
   return [file({ path: '/etc/apt/sources.list.d/debian.sources', content }), absent('/etc/apt/sources.list')];
 }
 
-function stanza(source: { readonly uri: string; readonly suites: string; readonly keyring: string }): string {
-  return `Types: deb\nURIs: ${source.uri}\nSuites: ${source.suites}\nComponents: ${COMPONENTS}\nSigned-By: ${source.keyring}\n`;
+function sources({ mirror, securityMirror, key }: AptOptions, suite: string, component: string): string {
+  const keyring = key === undefined ? DEBIAN_KEYRING : KEYRING;
+  return [
+    [mirror, `${suite} ${suite}-updates`],
+    [securityMirror ?? 'http://deb.debian.org/debian-security', `${suite}-security`],
+  ]
+    .map(
+      ([uri, suites]) =>
+        `Types: deb\nURIs: ${uri}\nSuites: ${suites}\nComponents: ${component}\nSigned-By: ${keyring}\n`,
+    )
+    .join('\n');
 }
