@@ -1,6 +1,6 @@
-// The watchdog that the spec counts on is there.
+// The watchdog that the spec counts on is there, and resets the host.
 import { watchedHosts } from '../model/remote-hosts.ts';
-import { selfFencingHosts } from '../model/self-fencing.ts';
+import { ALARM_ONLY_FIX, selfFencingHosts } from '../model/self-fencing.ts';
 import { hostCheck, onEachHost } from './check.ts';
 import type { Outcome } from './check.ts';
 
@@ -10,12 +10,19 @@ export default hostCheck({
   impact: 'Pacemaker does not start on the host: it refuses to count on a watchdog that is not there.',
   source: 'sbd(8), "Configure a watchdog"',
   check: (input) =>
-    onEachHost(input, 'system', ({ name }, { watchdog }): readonly Outcome[] => {
+    onEachHost(input, 'system', ({ name }, { watchdog, alarmOnlyWatchdog }): readonly Outcome[] => {
       const isMember = selfFencingHosts(input.cluster).includes(name);
-      if (watchdog || !(isMember || watchedHosts(input.cluster).some((each) => each.name === name))) return [];
+      if (!isMember && !watchedHosts(input.cluster).some((each) => each.name === name)) return [];
+      const path = isMember ? ['services', 'instance-ha', 'fencing'] : ['hosts', name, 'watchdog'];
+      if (alarmOnlyWatchdog === true) {
+        const impact = 'A hung host would be assumed to be off, and its instances could run twice.';
+        const message = `/dev/watchdog of ${name} only raises an alarm.`;
+        return [{ path, host: name, impact, message, remediation: ALARM_ONLY_FIX }];
+      }
+      if (watchdog) return [];
       return [
         {
-          path: isMember ? ['services', 'instance-ha', 'fencing'] : ['hosts', name, 'watchdog'],
+          path,
           host: name,
           message: `${name} has no /dev/watchdog.`,
           remediation:

@@ -7,6 +7,7 @@ import type { Resource } from '../model/resource.ts';
 import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
+import { watchdogDriver } from './pacemaker/watchdog-driver.ts';
 import { SBD_DEFAULTS, WATCH_PATH, WATCH_SCRIPT, WATCH_SERVICE, WATCH_UNIT } from './pacemaker/watchdog.ts';
 
 export default component({
@@ -34,6 +35,7 @@ said=$(systemctl show --value --property StatusText ${WATCH_UNIT}); echo "\${sai
 function resources(ctx: HostContext): readonly Resource[] {
   const notifies = [`unit:${WATCH_UNIT}`];
   return [
+    ...watchdogDriver(),
     file({ path: '/etc/default/sbd', content: SBD_DEFAULTS }),
     file({ path: WATCH_PATH, content: WATCH_SCRIPT, mode: '0755', notifies }),
     configFile(ctx, {

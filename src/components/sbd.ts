@@ -12,6 +12,7 @@ import { file } from '../resources/file.ts';
 import { runOnce } from '../resources/run.ts';
 import { addressesStay } from './pacemaker/address-change.ts';
 import { RESTART_SECONDS, SBD_MEMBER, sbdMember } from './pacemaker/self-fencing.ts';
+import { watchdogDriver } from './pacemaker/watchdog-driver.ts';
 import { sbdDefaults } from './pacemaker/watchdog.ts';
 
 export default component({
@@ -46,6 +47,7 @@ function files(ctx: HostContext): readonly Resource[] {
     addressesStay(ctx),
     file({ path: SBD_MEMBER, content: program, mode: '0755' }),
     runOnce({ name: 'watchdog-device', unless: check, script: check }),
+    ...watchdogDriver(),
     // sbd looks for its node by the host name. If that changed, it would find none and feed the watchdog for ever.
     file({
       path: '/etc/default/sbd',

@@ -16,9 +16,17 @@ export interface SystemFacts {
   readonly virtualisation: boolean;
   readonly kvm: boolean;
   readonly watchdog: boolean;
+  /** /dev/watchdog reports a timeout and does not reset the host. */
+  readonly alarmOnlyWatchdog?: true;
   /** `systemd-nspawn`, `lxc`, … when it is a container. */
   readonly container: string | undefined;
 }
+
+export const WATCHDOG_SYSFS = '/sys/class/watchdog/watchdog0';
+
+/** A shell condition: Intel AMT's device, or any with WDIOF_ALARMONLY. A container's sysfs describes its host's device. */
+export const IS_ALARM_ONLY = `{ ! systemd-detect-virt --quiet --container && { grep -qsx iamt_wdt ${WATCHDOG_SYSFS}/identity ||
+  [ $(($(cat ${WATCHDOG_SYSFS}/options 2>/dev/null || echo 0) & 0x400)) != 0 ]; }; }`;
 
 const SCRIPT = `( . /etc/os-release; printf 'id %s\\nversion %s\\ncodename %s\\n' "$ID" "\${VERSION_ID:-}" "\${VERSION_CODENAME:-}" )
 printf 'machine-id %s\\n' "$(cat /etc/machine-id 2>/dev/null)"
@@ -27,6 +35,7 @@ sed -n 's/^MemTotal: *\\([0-9]*\\) kB$/memory \\1/p' /proc/meminfo
 printf 'flags %s\\n' "$(grep -m 1 -ow -E 'vmx|svm' /proc/cpuinfo | head -n 1)"
 [ ! -c /dev/kvm ] || echo 'kvm yes'
 [ ! -c /dev/watchdog ] || echo 'watchdog yes'
+if ${IS_ALARM_ONLY}; then echo 'alarm-only yes'; fi
 printf 'container %s\\n' "$(systemd-detect-virt --container 2>/dev/null)"
 echo ${END}
 `;
@@ -49,6 +58,7 @@ export const system: Gatherer<SystemFacts> = {
       virtualisation: one('flags') !== '',
       kvm: one('kvm') === 'yes',
       watchdog: one('watchdog') === 'yes',
+      ...(one('alarm-only') === 'yes' ? { alarmOnlyWatchdog: true } : {}),
       container: container === '' || container === 'none' ? undefined : container,
     };
   },

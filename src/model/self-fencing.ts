@@ -35,3 +35,6 @@ export function membershipSeconds(
   const token = Number(totem['token'] ?? 3000) + Math.max(0, members - 2) * Number(totem['token_coefficient'] ?? 650);
   return (token + Number(totem['consensus'] ?? 1.2 * token)) / 1000;
 }
+
+export const ALARM_ONLY_FIX =
+  'Blacklist its driver (usually mei_wdt) in /etc/modprobe.d and reboot, so that a watchdog that resets the host takes its place.';

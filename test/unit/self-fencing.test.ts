@@ -68,7 +68,7 @@ describe('apply', () => {
         : [],
     );
     expect(runs).toEqual([
-      [false, 'run:watchdog-device'],
+      [false, 'run:watchdog-device', 'run:watchdog-driver'],
       [true, 'run:sbd'],
     ]);
     expect(after('pacemaker')).toContain('sbd');
