@@ -8,12 +8,15 @@ import { FSID_SECRET, MSGR1_PORT, MSGR2_PORT, copiesOf, copiesUse, monitorHosts,
 
 /**
  * Seconds. Measured: I/O stops for 6.8 s when a host loses power, 31 s with Ceph's defaults (grace 20, lease 5). What
- * each one contributes was not measured apart. Busy servers may want a longer grace: an OSD that is slow for this
- * long is taken for dead. They are read when a daemon starts.
+ * each one contributes was not measured apart. They are read when a daemon starts.
+ * A congested link can delay heartbeats beyond the grace, and an OSD that is wrongly marked down six times in ten minutes stops
+ * itself. So the monitors keep Ceph's adaptive grace: up to `laggyInterval` more for an OSD with such a history, and as much again
+ * for its reporters, which makes Ceph's default of 20 at most. Crashes and power cuts do not count (OSDMonitor::get_grace_time).
  */
 export const TIMERS = {
   heartbeatInterval: 1,
   heartbeatGrace: 4,
+  laggyInterval: 8,
   monLease: 2,
   electionTimeout: 2,
 } as const;
@@ -83,7 +86,8 @@ function timers(): OptionTable {
   return {
     osd_heartbeat_interval: TIMERS.heartbeatInterval,
     osd_heartbeat_grace: TIMERS.heartbeatGrace,
-    mon_osd_adjust_heartbeat_grace: false,
+    mon_osd_adjust_heartbeat_grace: true,
+    mon_osd_laggy_max_interval: TIMERS.laggyInterval,
     mon_osd_adjust_down_out_interval: false,
     osd_mon_report_interval: 1,
     mon_lease: TIMERS.monLease,

@@ -43,10 +43,13 @@ export function monitorFailure(ctx: ClusterContext): readonly ComponentRule[] {
 export function osdFailure(ctx: ClusterContext): FailureRule {
   const heartbeatGrace = cephTimer(ctx, 'osd_heartbeat_grace', TIMERS.heartbeatGrace);
   const heartbeatInterval = cephTimer(ctx, 'osd_heartbeat_interval', TIMERS.heartbeatInterval);
+  // The adaptive grace of an OSD that has flapped, and of its reporters.
+  const laggy = 2 * cephTimer(ctx, 'mon_osd_laggy_max_interval', TIMERS.laggyInterval);
+  const longest = heartbeatGrace + Math.max(heartbeatGrace + 2 * heartbeatInterval, laggy + AFTER_GRACE);
   const silent = term(
     'the monitors mark the silent OSDs down, clients go to the other copies',
-    seconds(heartbeatGrace, heartbeatGrace + AFTER_GRACE, 2 * heartbeatGrace + 2 * heartbeatInterval),
-    'ceph.conf osd_heartbeat_grace, osd_heartbeat_interval; measured 5.7 to 6.8 s with 4 s, 1 s',
+    seconds(heartbeatGrace, heartbeatGrace + AFTER_GRACE, longest),
+    'ceph.conf osd_heartbeat_grace, osd_heartbeat_interval, mon_osd_laggy_max_interval; measured 5.7 to 6.8 s with 4 s, 1 s',
   );
   const refused = term(
     'peers report the refused connection',
