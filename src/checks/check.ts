@@ -132,3 +132,15 @@ export function factOf<K extends keyof FactTypes>(input: CheckInput, host: strin
   const reading: Reading<FactTypes[K]> | undefined = input.facts.get(host)?.[fact];
   return reading?.known === true ? reading.state : undefined;
 }
+
+/** `apply` has yet to configure this host's interfaces, so probes to and from it prove nothing. */
+export function awaitsNetwork(input: CheckInput, host: string): boolean {
+  const links = input.cluster.hosts.find(({ name }) => name === host)?.links ?? [];
+  const found = factOf(input, host, 'interfaces') ?? [];
+  const held = found.flatMap(({ addresses }) => addresses);
+  return !links.every(
+    (link) =>
+      found.some(({ name, mtu }) => name === link.name && mtu >= link.mtu) &&
+      link.addresses.every((each) => held.includes(each)),
+  );
+}

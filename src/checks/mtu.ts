@@ -2,7 +2,7 @@
 // An interface that is set smaller is named itself; what lies between two hosts only where both ends are right.
 // An interface that hastack configures gets its MTU from apply.
 import type { InterfaceFacts } from '../facts/interfaces.ts';
-import { factOf, hostCheck, onEachHost } from './check.ts';
+import { awaitsNetwork, factOf, hostCheck, onEachHost } from './check.ts';
 import type { CheckInput, Outcome } from './check.ts';
 
 export default hostCheck({
@@ -46,7 +46,9 @@ function paths(input: CheckInput): readonly Outcome[] {
     reached.flatMap(({ network, address, answers, full }): readonly Outcome[] => {
       const mtu = input.cluster.networks.find((each) => each.name === network)?.mtu ?? 0;
       const other = input.cluster.hosts.find((each) => each.addresses[network] === address)?.name ?? address;
-      const small = [host.name, other].some((end) => (linkOf(input, end, { network })?.mtu ?? mtu) < mtu);
+      const small = [host.name, other].some(
+        (end) => awaitsNetwork(input, end) || (linkOf(input, end, { network })?.mtu ?? mtu) < mtu,
+      );
       if (!answers || full === 'answers' || small) return [];
       return [
         {

@@ -6,7 +6,7 @@ import type { Cluster, Host } from '../model/cluster.ts';
 import { bufferPoolMiB, memcachedMiB } from '../model/host-memory.ts';
 
 /** MiB. Debian itself with ssh, chrony and the journal. */
-const SYSTEM = { memory: 400, disk: 1200 } as const;
+export const SYSTEM = { memory: 400, disk: 1200 } as const;
 /** MiB of memory and disk by service, without what its options add. */
 const SERVICES: Readonly<Record<string, { readonly memory: number; readonly disk: number }>> = {
   galera: { memory: 200, disk: 600 },

@@ -1,6 +1,6 @@
 // Every host reaches every other on every network they share. One finding per host and network: when a host reaches
 // nobody there, its own cable is meant and not those of all others.
-import { hostCheck, onEachHost } from './check.ts';
+import { awaitsNetwork, hostCheck, onEachHost } from './check.ts';
 import type { CheckInput, Outcome } from './check.ts';
 
 export default hostCheck({
@@ -11,6 +11,7 @@ export default hostCheck({
   check: (input) =>
     onEachHost(input, 'reach', (host, reached) =>
       input.cluster.networks.flatMap(({ name }): readonly Outcome[] => {
+        if (awaitsNetwork(input, host.name)) return [];
         const asked = reached.filter((each) => each.network === name && isOn(input, each));
         const silent = asked.filter((each) => !each.answers).map((each) => hostAt(input, each));
         // The others see the same break; it is named where it is.
@@ -39,7 +40,8 @@ function hostAt(input: CheckInput, { network, address }: Asked): string {
 
 /** A host that ssh does not reach is a finding of its own. */
 function isOn(input: CheckInput, asked: Asked): boolean {
-  return input.facts.has(hostAt(input, asked));
+  const host = hostAt(input, asked);
+  return input.facts.has(host) && !awaitsNetwork(input, host);
 }
 
 /** Reaches nobody on that network itself. */

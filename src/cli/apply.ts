@@ -17,6 +17,7 @@ import { specArgument } from './spec-argument.ts';
 interface ApplyFlags extends OsCloudFlag {
   readonly cloud?: boolean;
   readonly breakLock?: boolean;
+  readonly ignoreHostChecks?: boolean;
 }
 
 const planArgument = {
@@ -28,10 +29,12 @@ const planArgument = {
 
 export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
   brief: 'Deploy the spec to the hosts',
-  usage: '[--cloud [--os-cloud NAME]] [--yes] [--break-lock] [--limit HOST,…] [--lab] [SPEC [PLANFILE]]',
+  usage:
+    '[--cloud [--os-cloud NAME]] [--yes] [--break-lock] [--ignore-host-checks] [--limit HOST,…] [--lab] [SPEC [PLANFILE]]',
   description: [
     'Deploys and changes, in order, members of a quorum one at a time and only while the others are healthy.',
     'If interrupted, run it again to resume. Bootstrap steps never overwrite data: exit 4 names `recover`.',
+    'A new host first gets the checks of `check --hosts`; a fault that would break its deployment stops the run (exit 1).',
     'On a terminal it shows the plan and asks first, unless --yes is given, a PLANFILE is applied or --lab is used.',
     'In scripts it does not ask; a plan that deletes data is refused there without --yes (exit 1, nothing changed).',
     'When everything is healthy it creates the OpenStack resources (`cloud:` of the spec): projects, networks,',
@@ -52,6 +55,7 @@ export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
     cloud: toggle('Only the OpenStack resources under `cloud:`'),
     osCloud: osCloudFlag,
     breakLock: toggle('Take the lock from a run on another machine that is gone for good'),
+    ignoreHostChecks: toggle('Deploy new hosts even if the host checks find a critical fault'),
   },
   positional: { kind: 'tuple', parameters: [specArgument, planArgument] },
   run: applySpec,
@@ -70,7 +74,8 @@ async function applySpec(call: Call<ApplyFlags>, spec: string, planFile?: string
       planFile === undefined
         ? confirmPlan(call, output.question)
         : await samePlan(call, { file: planFile, cluster: name });
-    const { error } = await applyFlow(prepared.input, { breakLock: call.flags.breakLock ?? false, check, mayRemove });
+    const { breakLock = false, ignoreHostChecks = false } = call.flags;
+    const { error } = await applyFlow(prepared.input, { breakLock, ignoreHostChecks, check, mayRemove });
     if (error !== undefined) return exitCodeOf(error);
     output.close();
     const { flags, world } = call;

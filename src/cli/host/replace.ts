@@ -12,11 +12,12 @@ import { isSpecPath, specArgument } from '../spec-argument.ts';
 
 interface ReplaceFlags {
   readonly oldIsOff?: boolean;
+  readonly ignoreHostChecks?: boolean;
 }
 
 export const hostReplaceCommand = command<ReplaceFlags, [string, string]>({
   brief: 'Replace a lost host with a freshly installed one',
-  usage: '[--old-is-off] [--yes] [--lab] HOST [SPEC]',
+  usage: '[--old-is-off] [--ignore-host-checks] [--yes] [--lab] HOST [SPEC]',
   description: [
     'The new host needs the same name and addresses, a plain Debian, and its SSH host key in known_hosts. The other',
     'hosts must be healthy. After showing its plan and asking, the command removes the lost member from RabbitMQ,',
@@ -29,7 +30,10 @@ export const hostReplaceCommand = command<ReplaceFlags, [string, string]>({
     { command: 'hastack host replace --yes --old-is-off ctl3', does: 'the same from a script' },
   ],
   uses: ['lab', 'state', 'yes'],
-  flags: { oldIsOff: toggle('Confirm that the old host is powered off and will stay off') },
+  flags: {
+    oldIsOff: toggle('Confirm that the old host is powered off and will stay off'),
+    ignoreHostChecks: toggle('Deploy the new host even if the host checks find a critical fault'),
+  },
   positional: { kind: 'tuple', parameters: [hostArgument, specArgument] },
   run: replaceHost,
 });
@@ -44,6 +48,7 @@ async function replaceHost(call: Call<ReplaceFlags>, ...words: readonly [string,
     const { replaceHostFlow } = await import('../../operations/replace/flow.ts');
     const { error } = await replaceHostFlow(prepared.input, {
       host,
+      ignoreHostChecks: call.flags.ignoreHostChecks ?? false,
       confirm: confirmReplacement(call, output.question),
     });
     return error === undefined ? 0 : exitCodeOf(error);

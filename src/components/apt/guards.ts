@@ -6,6 +6,9 @@ import type { Resource } from '../../model/resource.ts';
 import { file } from '../../resources/file.ts';
 import { OPENSTACK_SERVICES } from '../../spec/services.ts';
 
+/** Every release writes it on every host, before any package is installed. */
+export const UPDATE_GUARD = '/etc/apt/apt.conf.d/60hastack-cluster-packages';
+
 const CLUSTER_PACKAGES = [
   'mariadb-',
   'galera-',
@@ -38,7 +41,7 @@ export function updateGuards(cluster: Cluster): readonly Resource[] {
   ];
   return [
     file({
-      path: '/etc/apt/apt.conf.d/60hastack-cluster-packages',
+      path: UPDATE_GUARD,
       content: `// Written by hastack: cluster packages are upgraded one host at a time, by hastack.
 Unattended-Upgrade::Package-Blacklist {
 ${guarded.map((name) => `  "^${name}";\n`).join('')}};

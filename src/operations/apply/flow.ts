@@ -1,5 +1,5 @@
 // `hastack apply`: makes the cluster as the spec says. The phases in order:
-//   connect → plan (without changes: done) → lock → plan again → apply → unlock → wait until healthy
+//   connect → plan (without changes: done) → host checks → lock → plan again → apply → unlock → wait until healthy
 //   → what was out of use is given back → credentials → encrypted copy of the state on the control hosts
 //   → what the cloud holds for its users → fencing works
 // Resumable after a kill at any moment: nothing is remembered but what the hosts themselves say.
@@ -16,6 +16,8 @@ import { applyCloud, cloudWorkOf } from '../cloud/cloud-objects.ts';
 import type { MayRemove } from '../cloud/cloud-objects.ts';
 import { writeCredentials } from '../../run/identity/credentials.ts';
 import { requireFencing } from './fencing.ts';
+import { preflight } from './preflight.ts';
+import type { PreflightOptions } from './preflight.ts';
 import { giveBack, putBack } from '../maintenance/give-back.ts';
 import { settleRings } from '../../run/identity/key-rings.ts';
 import { withRun } from '../../run/run.ts';
@@ -36,7 +38,7 @@ export interface ApplyResult {
   readonly error?: HastackError;
 }
 
-export interface ApplyFlowOptions extends ApplyOptions {
+export interface ApplyFlowOptions extends ApplyOptions, PreflightOptions {
   /** Whether projects and the like may go that the spec no longer has; yes unless given, as on twins. */
   readonly mayRemove?: MayRemove;
 }
@@ -46,7 +48,10 @@ export async function applyFlow(input: RunInput, options: ApplyFlowOptions = {})
     if (input.limit !== undefined) run.engine.emit({ event: 'note', message: limitNote(input.limit) });
     const connections = await checkReachable(run.engine, run.desired.hosts);
     try {
-      const converged = await converge(run, connections, options);
+      const converged = await converge(run, connections, {
+        ...options,
+        check: withPreflight(run, connections, options),
+      });
       if (converged.error !== undefined || input.limit !== undefined) return finish(run, converged);
       const filled = await fill(run, options);
       const error = filled.error ?? (await expected(() => requireFencing(run, connections.sessions)));
@@ -56,6 +61,19 @@ export async function applyFlow(input: RunInput, options: ApplyFlowOptions = {})
     }
   };
   return withRun(input, act, { begins: input.limit === undefined });
+}
+
+/** Once, before the operator is asked; the plan is checked a second time under the lock. */
+function withPreflight(
+  run: Run,
+  { sessions }: Connections,
+  options: ApplyFlowOptions,
+): NonNullable<ApplyOptions['check']> {
+  let checked: Promise<void> | undefined;
+  return async (planned) => {
+    await (checked ??= preflight(run, sessions, { ...options, plan: planned.plan }));
+    await options.check?.(planned);
+  };
 }
 
 /** What the cloud holds for its users. */

@@ -1,12 +1,10 @@
 // `hastack check --hosts`: looks at the servers before anything is installed, and changes nothing on them.
 //   connect to all → facts of every host, probes between them, log-in to the BMCs, side by side → checks → findings
 // A host that does not answer is a finding; what could not be decided is listed with what lacked. No journal, no lock.
-import { KEY_PACKAGES } from '../../checks/package-source.ts';
-import type { CephDisks, CephReach, CheckInput, FencePath, HostCheck } from '../../checks/check.ts';
+import type { CheckInput, FencePath, HostCheck } from '../../checks/check.ts';
 import { CHECKS } from '../../checks/registry.gen.ts';
 import { COMPONENTS } from '../../components/registry.gen.ts';
 import { onHosts } from '../../engine/parallel.ts';
-import type { HostFacts } from '../../facts/host-facts.ts';
 import type { HostIdentity } from '../../model/bmc-identity.ts';
 import type { Position } from '../../model/error.ts';
 import type { Finding, FindingReport, Undecided } from '../../model/finding.ts';
@@ -15,14 +13,11 @@ import { bmcFacts } from '../../run/bmc/bmc-facts.ts';
 import { bmcIdentities, hostIdentity } from '../../run/bmc/bmc-identity.ts';
 import type { Deployed } from '../../run/context.ts';
 import { clusterComponents } from '../../run/desired.ts';
-import { cephDisksOn } from './ceph-disks.ts';
-import { cephSeenFrom } from './existing-ceph.ts';
 import { fencePathsFrom } from '../../run/bmc/fence-paths.ts';
-import { gatherHostFacts } from './host-facts.ts';
-import { hostNeeds } from './host-needs.ts';
+import { checkInputOf, hostReader } from './host-readings.ts';
+import type { HostReadings } from './host-readings.ts';
 import type { RunInput } from '../../run/run.ts';
 import { transportTo } from '../../run/transport.ts';
-import { secretsIfThere } from '../../store/secrets.ts';
 import { stateLayout } from '../../store/state-directory.ts';
 
 export interface HostReport extends FindingReport {
@@ -34,15 +29,11 @@ export interface HostReport extends FindingReport {
 export type Locate = (path: readonly (string | number)[]) => Position;
 
 export async function checkHostsFlow(input: RunInput, locate: Locate): Promise<HostReport> {
-  const { cluster } = input;
   const boards = bmcFacts(input, stateLayout(input.stateRoot), 'power and right');
-  const deployed = clusterComponents(cluster, COMPONENTS);
+  const deployed = clusterComponents(input.cluster, COMPONENTS);
   const [gathered, bmcs] = await Promise.all([gather(input, deployed), boards]);
   input.signal?.throwIfAborted();
   const { done, failed: unreachable } = gathered;
-  const facts = new Map([...done].map(([name, read]) => [name, read.facts] as const));
-  const cephDisks = new Map([...done].flatMap(([name, { disks }]) => (disks === undefined ? [] : [[name, disks]])));
-  const existingCeph = new Map([...done].flatMap(([name, { ceph }]) => (ceph === undefined ? [] : [[name, ceph]])));
   const fencePaths = [...done.values()].flatMap(({ fences }) => fences);
   // A BMC that refused the log-in is not asked again: it may lock the account.
   const clients = [...(await bmcClients(input, stateLayout(input.stateRoot)))].filter(
@@ -50,18 +41,15 @@ export async function checkHostsFlow(input: RunInput, locate: Locate): Promise<H
   );
   const systems = new Map([...done].map(([name, { system }]) => [name, system] as const));
   const identities = await bmcIdentities(input, new Map(clients), systems);
-  const needs = hostNeeds(cluster, deployed);
+  const read = checkInputOf(input.cluster, deployed, done);
   return {
-    ...judge(
-      { cluster, facts, unreachable, needs, bmcs, cephDisks, existingCeph, fencePaths, bmcIdentities: identities },
-      locate,
-    ),
-    reached: [...facts.keys()],
+    ...judge({ ...read, unreachable, bmcs, fencePaths, bmcIdentities: identities }, locate),
+    reached: [...done.keys()],
   };
 }
 
 /** Pure: what all checks say about these facts. */
-function judge(input: CheckInput, locate: Locate): FindingReport {
+export function judge(input: CheckInput, locate: Locate): FindingReport {
   const checks: readonly HostCheck[] = CHECKS;
   const said = checks.flatMap((check) => check.check(input).map((outcome) => ({ check, outcome })));
   const findings = said.flatMap(({ check, outcome }): readonly Finding[] => {
@@ -76,38 +64,23 @@ function judge(input: CheckInput, locate: Locate): FindingReport {
   return { findings, undecided };
 }
 
-interface HostReadings {
-  readonly facts: HostFacts;
-  readonly disks: CephDisks | undefined;
-  readonly ceph: CephReach | undefined;
+interface FullReadings extends HostReadings {
   readonly system: HostIdentity;
   readonly fences: readonly FencePath[];
 }
 
 async function gather(input: RunInput, deployed: readonly Deployed[]) {
-  const { cluster, cephKeys, clock, random, signal } = input;
-  const { secrets: file, identity } = stateLayout(input.stateRoot);
-  const secrets = await secretsIfThere({ secrets: file, identity, recipients: cluster.recipients, random });
+  const { cluster, signal } = input;
+  const read = await hostReader(input, deployed);
   const transport = transportTo(input);
   const names = cluster.hosts.map((host) => host.name);
-  return onHosts<HostReadings>({}, names, async (name) => {
-    const host = cluster.hosts.find((each) => each.name === name);
-    if (host === undefined) throw new Error(`${name} is not a host of the cluster`);
+  return onHosts<FullReadings>({}, names, async (name) => {
     const session = await transport.connect(name, signal);
     try {
-      const request = { cluster, host, packages: KEY_PACKAGES };
-      const [facts, disks, ceph] = await Promise.all([
-        gatherHostFacts(session, request, { clock, random, signal }),
-        cephDisksOn(session, { cluster, host: name, secrets }, signal),
-        cephSeenFrom(
-          session,
-          { cluster, host: name, deployed, ...(cephKeys === undefined ? {} : { cephKeys }) },
-          signal,
-        ),
-      ]);
+      const readings = await read(name, session);
       const system = await hostIdentity(session, signal);
       // Afterwards: the agents would keep the host busy while its clock is compared.
-      return { facts, disks, ceph, system, fences: await fencePathsFrom(session, deployed, signal) };
+      return { ...readings, system, fences: await fencePathsFrom(session, deployed, signal) };
     } finally {
       await session.close();
     }

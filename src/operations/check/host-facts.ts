@@ -15,10 +15,16 @@ export interface FactTools {
   readonly clock: Clock;
   readonly random: RandomBytes;
   readonly signal?: AbortSignal | undefined;
+  /** Leaves out the facts that wait for the network, which takes seconds. */
+  readonly localOnly?: boolean;
 }
+
+const NOT_READ = { known: false, reason: 'not read in this run' } as const;
+const REMOTE: ReadonlySet<unknown> = new Set([LOCAL.resolvers, LOCAL.packages]);
 
 export async function gatherHostFacts(session: Session, request: FactRequest, tools: FactTools): Promise<HostFacts> {
   const probe = async <T>(gatherer: Gatherer<T>): Promise<Reading<T>> => {
+    if (tools.localOnly === true) return NOT_READ;
     const { code, stdout, stderr } = await session.run(gatherer.read(request), tools.signal);
     return parseFact(gatherer, { code, stdout, stderr });
   };
@@ -37,7 +43,10 @@ async function gatherLocal(
   tools: FactTools,
 ): Promise<Omit<HostFacts, keyof typeof PROBES>> {
   const stamp: Script = { text: TIMESTAMP_SCRIPT, timeout: 5 };
-  const scripts = Object.values(LOCAL).map((gatherer) => gatherer.read(request));
+  const asked: readonly Gatherer<unknown>[] = Object.values(LOCAL).filter(
+    (each) => tools.localOnly !== true || !REMOTE.has(each),
+  );
+  const scripts = asked.map((gatherer) => gatherer.read(request));
   const sections = readSections([stamp, ...scripts, stamp], tools.random);
   const sent = tools.clock.now();
   const result = await session.run(sections.script, tools.signal);
@@ -45,7 +54,7 @@ async function gatherLocal(
   const [began, ...rest] = sections.parse(result);
   const ended = rest.at(-1);
   const of = <T>(gatherer: Gatherer<T>): Reading<T> =>
-    parseFact(gatherer, rest[(Object.values(LOCAL) as readonly unknown[]).indexOf(gatherer)]);
+    asked.includes(gatherer) ? parseFact(gatherer, rest[asked.indexOf(gatherer)]) : NOT_READ;
   return {
     system: of(LOCAL.system),
     hardware: of(LOCAL.hardware),

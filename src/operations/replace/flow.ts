@@ -16,15 +16,20 @@ import { withRun } from '../../run/run.ts';
 import type { Run, RunInput } from '../../run/run.ts';
 import { deploy } from '../apply/flow.ts';
 import type { ApplyResult } from '../apply/flow.ts';
+import { preflight } from '../apply/preflight.ts';
+import type { PreflightOptions } from '../apply/preflight.ts';
 import { requireHost } from '../recover/flow.ts';
 
-export interface ReplaceOptions {
+export interface ReplaceOptions extends PreflightOptions {
   readonly host: string;
   /** May refuse by throwing. */
   readonly confirm: (replacement: Replacement) => Promise<void>;
 }
 
-export async function replaceHostFlow(input: RunInput, { host, confirm }: ReplaceOptions): Promise<ApplyResult> {
+export async function replaceHostFlow(
+  input: RunInput,
+  { host, confirm, ...checks }: ReplaceOptions,
+): Promise<ApplyResult> {
   requireHost(input, host, `host replace ${host}`);
   return withRun({ ...input, limit: [host] }, async (run) => {
     const reached = { now: await checkReachable(run.engine, run.desired.hosts) };
@@ -41,6 +46,7 @@ export async function replaceHostFlow(input: RunInput, { host, confirm }: Replac
         ...(run.engine.signal === undefined ? {} : { signal: run.engine.signal }),
         lock: async () => lockCluster(run, reached.now),
       };
+      await preflight(run, reached.now.sessions, { ...checks, plan: work.planned.plan });
       await makeRoom({ ...work, power: await hostPower(run), confirm });
       const complete = async (): Promise<void> => {
         await settleIn(work);
