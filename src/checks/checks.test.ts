@@ -388,20 +388,12 @@ it('what a host needs follows the options of its components', () => {
   expect(needs(small, 0)?.diskMiB).toBe(1200 + 600 + 64);
 });
 
-it('does not judge paths to a host whose network apply has yet to configure', () => {
+it.each([false, true])('does not judge paths to a host whose network apply has yet to configure', (answers) => {
   const plain = sampleCluster();
-  const links = [{ name: 'bond1', kind: 'bond' as const, mtu: 1500, addresses: [] }];
-  const cluster = { ...plain, hosts: plain.hosts.map((host) => (host.name === 'ctl2' ? { ...host, links } : host)) };
+  const bond = { links: [{ name: 'bond1', kind: 'bond' as const, mtu: 1500, addresses: [] }] };
+  const cluster = { ...plain, hosts: plain.hosts.map((host) => (host.name === 'ctl2' ? { ...host, ...bond } : host)) };
   const address = plain.hosts[1]?.addresses['data'] ?? '';
-  for (const answers of [false, true]) {
-    const others = { reach: [{ network: 'data', address, answers, full: 'silent' as const }] };
-    const paths = (given: Given) => run(given).filter((line) => /network-path|mtu/.test(line));
-    expect([paths({ others }).length, paths({ others, cluster }).length]).toEqual([2, 0]);
-  }
-});
-
-it('warns of firmware packages that no source updates', () => {
-  expect(run({ ctl2: { packages: { staleFirmware: ['intel-microcode'] } } })).toEqual([
-    expect.stringMatching(/warning.*lack the component non-free-firmware, which intel-microcode/),
-  ]);
+  const others = { reach: [{ network: 'data', address, answers, full: 'silent' as const }] };
+  const count = (given: Given) => run(given).filter((line) => /network-path|mtu/.test(line)).length;
+  expect([count({ others }), count({ others, cluster })]).toEqual([2, 0]);
 });

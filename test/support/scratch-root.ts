@@ -22,7 +22,7 @@ export function scratchRoot<D, S>(kind: ResourceKind<D, S>) {
     plan: (resource: Resource) => plan(moved(resource))[0],
     apply: (resource: Resource) => apply(moved(resource))[0],
     read: (path: string) => readFileSync(join(root, path), 'utf8'),
-    write(path: string, text: string): void {
+    write: (path: string, text: string): void => {
       mkdirSync(dirname(join(root, path)), { recursive: true });
       writeFileSync(join(root, path), text, { mode: path.startsWith('/bin/') ? 0o755 : 0o644 });
     },

@@ -19,8 +19,13 @@ import { preflight, stoppingOf } from './preflight.ts';
 
 const cluster = sampleCluster();
 const ALL = cluster.hosts.map(({ name }) => name);
-const change = (host: string, resource = `file:${UPDATE_GUARD}`): Change =>
-  ({ host, resource, component: 'apt', action: 'create', reason: 'missing' }) as Change;
+const change = (host: string, resource = `file:${UPDATE_GUARD}`): Change => ({
+  host,
+  resource,
+  component: 'apt',
+  action: 'create',
+  reason: 'missing',
+});
 
 /** Another machine answers for the public VIP. */
 async function withVipInUse(changes: readonly Change[], ignoreHostChecks = false) {
