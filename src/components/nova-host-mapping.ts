@@ -6,7 +6,7 @@ import type { ClusterContext, HealthCheck, HostContext } from '../model/componen
 import type { Resource } from '../model/resource.ts';
 import { sh } from '../remote/shell.ts';
 import { runOnce } from '../resources/run.ts';
-import { reachesGalera } from './database-client/layout.ts';
+import { reachesGalera } from './galera/clients.ts';
 import { controlHostsOf } from './shared/service-hosts.ts';
 
 /** Seconds for a nova-compute that has started to register its node. */

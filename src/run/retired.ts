@@ -5,7 +5,7 @@
 import { adminAuth } from '../components/oslo/admin.ts';
 import { regionOf } from '../components/oslo/identity.ts';
 import { COMPONENTS } from '../components/registry.gen.ts';
-import { retiredUnits } from '../components/shared/retired-units.ts';
+import { retiredUnits } from './retired-units.ts';
 import { memberGroups, unitsOn } from '../engine/desired.ts';
 import type { DesiredComponent, DesiredState } from '../engine/desired.ts';
 import type { Resource } from '../model/resource.ts';

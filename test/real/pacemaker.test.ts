@@ -6,7 +6,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { PacemakerOverview } from '../../src/components/pacemaker/overview.ts';
-import { agentPath } from '../../src/components/pacemaker/unit-agent.ts';
+import { agentPath } from '../../src/components/shared/unit-agent.ts';
 import type { Status } from '../../src/operations/status/flow.ts';
 import { parseXml, xmlAttribute, xmlElements } from '../../src/formats/xml-read.ts';
 import type { FindingReport } from '../../src/model/finding.ts';

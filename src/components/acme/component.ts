@@ -23,7 +23,7 @@ import { TEXT_FILES } from '../exporters/collector.ts';
 import { HEALTH_PORT } from '../haproxy/config.ts';
 import { TLS_DIRECTORY } from '../oslo/sections.ts';
 import { controlHostsOf } from '../shared/service-hosts.ts';
-import { CHALLENGE_PATH } from './challenge.ts';
+import { CHALLENGE_PATH } from '../haproxy/acme-challenge.ts';
 import { AGENT, CONFIG, METRICS_FILE, NAME, PROGRAMS, RUN, SETTINGS, SHARE_PORT, UNITS } from './layout.ts';
 import { ORDER_MINUTES, acmeUnits } from './units.ts';
 

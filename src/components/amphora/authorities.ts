@@ -6,18 +6,11 @@ import type { AuthorityContribution } from '../../model/authority.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { file } from '../../resources/file.ts';
+import { TLS_FILES } from '../octavia/amphora-provider.ts';
 
 const SERVER: AuthorityContribution = { name: 'amphora-server' };
 const CLIENT: AuthorityContribution = { name: 'amphora-client', client: true };
 export const AUTHORITIES = [SERVER, CLIENT];
-
-const TLS = '/etc/hastack/tls';
-export const TLS_FILES = {
-  serverCa: `${TLS}/amphora-server-ca.crt`,
-  serverCaKey: `${TLS}/amphora-server-ca.key`,
-  clientCa: `${TLS}/amphora-client-ca.crt`,
-  client: `${TLS}/amphora-client.pem`,
-} as const;
 
 /** Octavia reads them at each use, so a renewal restarts nothing. */
 export function authorityFiles(ctx: HostContext): readonly Resource[] {

@@ -15,7 +15,7 @@ import { file } from '../../resources/file.ts';
 import { runOnce } from '../../resources/run.ts';
 import { CONF } from '../octavia/config.ts';
 import { DIRECTORY, ID, IDS_FILE, LINK_FILE } from './daemons.ts';
-import { AGENT_PORT, FLAVOR, HEALTH_MANAGER, HEARTBEAT_PORT, IMAGE_TAG, WORKER } from './provider.ts';
+import { AGENT_PORT, FLAVOR, HEALTH_MANAGER, HEARTBEAT_PORT, IMAGE_TAG, WORKER } from '../octavia/amphora-provider.ts';
 
 const PROGRAM = `/usr/bin/python3 -B ${DIRECTORY}/amphora.py`;
 const SETTINGS = '/etc/hastack/amphora.json';

@@ -17,7 +17,14 @@ import { timer } from '../shared/timers.ts';
 import { AUTHORITIES, authorityFiles } from './authorities.ts';
 import { cloudObjects, hostSettings, image, programs } from './cloud.ts';
 import { DIRECTORY, ID, daemons, healthManagerGroup, healthManagerHealth } from './daemons.ts';
-import { CLAIM_SECONDS, HEALTH_MANAGER, JOBBOARD_CERTIFICATE, JOB_DATABASE, SECRETS, WORKER } from './provider.ts';
+import {
+  CLAIM_SECONDS,
+  HEALTH_MANAGER,
+  JOBBOARD_CERTIFICATE,
+  JOB_DATABASE,
+  SECRETS,
+  WORKER,
+} from '../octavia/amphora-provider.ts';
 
 export default component({
   id: ID,

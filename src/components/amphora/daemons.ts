@@ -11,7 +11,7 @@ import { CONF } from '../octavia/config.ts';
 import { groupedUnit } from '../oslo/daemons.ts';
 import { workerGroup, workerUnit } from '../oslo/worker-group.ts';
 import { SWITCH_UNIT } from '../shared/open-vswitch.ts';
-import { HEALTH_MANAGER, HEARTBEAT_PORT, WORKER } from './provider.ts';
+import { HEALTH_MANAGER, HEARTBEAT_PORT, WORKER } from '../octavia/amphora-provider.ts';
 
 export const ID = 'amphora';
 export const DIRECTORY = '/usr/local/lib/hastack/amphora';

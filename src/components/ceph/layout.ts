@@ -6,6 +6,9 @@ import { CEPH_POOLS } from '../../model/ceph.ts';
 import type { CephPool } from '../../model/ceph.ts';
 import { disksFor, isRule } from '../../model/disks.ts';
 import type { DiskChoice } from '../../model/disks.ts';
+import { deploysCeph, hasCeph, monitorHosts, osdHosts } from '../shared/ceph-hosts.ts';
+
+export { deploysCeph, hasCeph, monitorHosts, osdHosts };
 
 export const FSID_SECRET = 'ceph/fsid';
 export const MON_SECRET = 'ceph/mon';
@@ -17,38 +20,9 @@ export const MSGR1_PORT = 6789;
 /** ms_bind_port_min and ms_bind_port_max: OSDs and managers. */
 export const DAEMON_PORTS = { first: 6800, last: 7568 } as const;
 
-const MONITORS = 3;
-
-export function hasCeph(cluster: Cluster): boolean {
-  return 'ceph' in cluster.services;
-}
-
-/** Its daemons are those of this cluster: it is not one that was there before. */
-export function deploysCeph(cluster: Cluster): boolean {
-  return hasCeph(cluster) && cluster.existingCeph === undefined;
-}
-
 /** What carries the copies between OSDs: Ceph's cluster network. */
 export function copiesUse({ uses }: Pick<Cluster, 'uses'>): NetworkUse {
   return uses['ceph-cluster'] === undefined ? 'replication' : 'ceph-cluster';
-}
-
-/** Hosts with OSDs: `services.ceph.hosts`, which the preset places on hosts with the role storage. */
-export function osdHosts(cluster: Cluster): readonly string[] {
-  return namesOf(cluster.services['ceph'], 'hosts') ?? hostsWithRole(cluster, 'storage').map(({ name }) => name);
-}
-
-/**
- * `services.ceph.monitors`; else three of the storage hosts, so that the disks of instances outlive a lost control
- * plane; with fewer storage hosts, three control hosts.
- */
-export function monitorHosts(cluster: Cluster): readonly string[] {
-  if (!deploysCeph(cluster)) return [];
-  const listed = namesOf(cluster.services['ceph'], 'monitors');
-  if (listed !== undefined) return cluster.hosts.map(({ name }) => name).filter((name) => listed.includes(name));
-  const storage = osdHosts(cluster);
-  const hosts = storage.length >= MONITORS ? storage : hostsWithRole(cluster, 'control').map(({ name }) => name);
-  return hosts.slice(0, MONITORS);
 }
 
 /** Hosts that have a ceph.conf: daemons, and every host whose services may be clients. */
@@ -98,10 +72,6 @@ export function leastOsdsOf(cluster: Cluster): number {
   return osdHosts(cluster)
     .map((host) => devicesOf(cluster, host))
     .reduce((sum, devices) => sum + (isRule(devices) ? 1 : devices.length), 0);
-}
-
-function namesOf(options: ServiceOptions | undefined, option: string): readonly string[] | undefined {
-  return listOf(options?.[option]);
 }
 
 function listOf(value: unknown): readonly string[] | undefined {

@@ -13,7 +13,7 @@ import { CA_FILE } from '../oslo/sections.ts';
 import { vipAddress } from '../shared/vips.ts';
 import { clientDeparture } from './departure.ts';
 import { databaseMoveGuard } from './guard.ts';
-import { MEMBERS_COMMENT, OPTION_FILE, accountOf, databaseClientHosts } from './layout.ts';
+import { MEMBERS_COMMENT, OPTION_FILE, accountOf, databaseClientHosts } from '../galera/clients.ts';
 
 /** Seconds. Longer than HAProxy's retry on another member; the client's default is to wait without end. */
 const CONNECT_TIMEOUT = 5;

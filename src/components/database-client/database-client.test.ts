@@ -11,7 +11,7 @@ import { checkSpec, requireCluster } from '../../spec/check.ts';
 import { schedulerHosts } from '../backups/layout.ts';
 import { reportsHealth } from '../nova/health.ts';
 import { COMPONENTS } from '../registry.gen.ts';
-import { OPTION_FILE, clientAccounts, databaseClientHosts } from './layout.ts';
+import { OPTION_FILE, clientAccounts, databaseClientHosts } from '../galera/clients.ts';
 
 const three = (name: string, roles: string) => Object.fromEntries([1, 2, 3].map((n) => [`${name}${n}`, roles]));
 const CONTROL = three('ctl', 'control network');

@@ -4,7 +4,7 @@ import { serviceHosts } from '../../model/cluster.ts';
 import type { Departure, Leaving } from '../../model/departure.ts';
 import { applyMariadbScript, dropSql } from '../../resources/mariadb-sql.ts';
 import { DONE, asking, next } from '../shared/departure.ts';
-import { accountOf } from './layout.ts';
+import { accountOf } from '../galera/clients.ts';
 
 export function clientDeparture(_ctx: unknown, { host, after }: Leaving): Departure {
   const [on] = serviceHosts(after, 'galera');

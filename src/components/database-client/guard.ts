@@ -7,7 +7,7 @@ import { serviceHosts } from '../../model/cluster.ts';
 import type { Guard, GuardContext, Refusals } from '../../model/guard.ts';
 import type { Reading } from '../../model/resource.ts';
 import type { FileState } from '../../resources/file-kind.ts';
-import { MEMBERS_COMMENT, OPTION_FILE, databaseClientHosts } from './layout.ts';
+import { MEMBERS_COMMENT, OPTION_FILE, databaseClientHosts } from '../galera/clients.ts';
 
 const HINT =
   'Put the role database and services.galera.hosts back as they were: hastack cannot move a deployed Galera.';

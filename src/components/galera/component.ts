@@ -14,7 +14,7 @@ import { vipFor } from '../../model/vip.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
-import { OPTION_FILE, clientAccounts } from '../database-client/layout.ts';
+import { OPTION_FILE, clientAccounts } from './clients.ts';
 import { databases } from '../shared/mariadb.ts';
 import { galeraBackup } from './backup.ts';
 import { endpoint } from './endpoint.ts';

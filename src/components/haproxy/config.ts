@@ -4,7 +4,7 @@
 import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
 import { isMeasured } from '../../model/cluster.ts';
 import type { Contributed, EndpointContribution, HostContext } from '../../model/component.ts';
-import { challengeFrontends, challengeLines } from '../acme/challenge.ts';
+import { challengeFrontends, challengeLines } from './acme-challenge.ts';
 import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks } from '../shared/balancer.ts';
 import { requestsAtOnce } from '../oslo/uwsgi.ts';
 import { balancedEndpoints, balancedVips } from '../shared/vips.ts';

@@ -2,7 +2,7 @@
 // table of services. A host that is neither a member nor a client of Galera leaves it to those that are.
 import type { HealthCheck, HostContext } from '../../model/component.ts';
 import { sh } from '../../remote/shell.ts';
-import { reachesGalera } from '../database-client/layout.ts';
+import { reachesGalera } from '../galera/clients.ts';
 import { REPORTS, timer } from '../shared/timers.ts';
 import { CONDUCTOR, SCHEDULER } from './names.ts';
 

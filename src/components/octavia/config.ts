@@ -5,7 +5,7 @@ import type { Cluster } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { OCTAVIA_USER } from '../../model/load-balancing.ts';
 import { PURGE_AFTER_DAYS } from '../../spec/services/shared.ts';
-import { amphoraProvider } from '../amphora/provider.ts';
+import { amphoraProvider } from './amphora-provider.ts';
 import { databaseSection } from '../oslo/database.ts';
 import { authtokenSection, clientSection } from '../oslo/identity.ts';
 import { RABBIT, transportUrl } from '../oslo/messaging.ts';

@@ -36,7 +36,7 @@ import { nodeRecovery, nodeReplacement } from './lost-nodes.ts';
 import { AUTHKEY, REMOTE_KEY, remoteNodes } from './remotes.ts';
 import { COROSYNC_RELOAD, disableSbd, memberFencing, requireReady, untilSbdStops } from './self-fencing.ts';
 import { watchdogFencing } from './watchdog.ts';
-import { agentPath, cloneId, unitResource } from './unit-agent.ts';
+import { agentPath, cloneId, unitResource } from '../shared/unit-agent.ts';
 import { nodeDeparture } from './departure.ts';
 
 /** Seconds until a cluster that starts has a controller: it waits 20 for members that are on their way. */

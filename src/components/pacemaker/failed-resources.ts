@@ -12,7 +12,7 @@ import { stateOf } from './cluster-state.ts';
 import type { ClusterState, Failure, ResourceState } from './cluster-state.ts';
 import { readNodes, spokesman } from './evidence.ts';
 import type { NodeEvidence, NodeView } from './evidence.ts';
-import { AGENTS, PROVIDER } from './unit-agent.ts';
+import { AGENTS, PROVIDER } from '../shared/unit-agent.ts';
 
 /** A fence device has 20 s to start, and a connection 15, after whatever the cluster is doing. */
 const START_SECONDS = 60;

@@ -6,7 +6,7 @@
 import { markup, writeXml } from '../../formats/xml-write.ts';
 import type { Script } from '../../model/resource.ts';
 import { pairs } from '../../resources/pacemaker.ts';
-import { AGENTS, PROVIDER } from './unit-agent.ts';
+import { AGENTS, PROVIDER } from '../shared/unit-agent.ts';
 
 const ID = 'hastack-at-work';
 const UNTIL = 'HASTACK_UNTIL';

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import agent from '#programs/pacemaker/unit-agent.sh';
-import { AGENTS, STARTED_HERE } from './unit-agent.ts';
+import { AGENTS, STARTED_HERE } from '../shared/unit-agent.ts';
 
 it.each([
   { action: 'monitor', state: 'ActiveState=inactive', code: 7 },

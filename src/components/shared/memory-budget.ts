@@ -9,8 +9,8 @@ import type { MemoryBudget } from '../../model/host-memory.ts';
 import { computeOption, hostOption, optionMiB } from '../../model/host-option.ts';
 import { swiftStorageHosts } from '../../model/swift.ts';
 import { isMetered, valkeyMiB } from '../../model/telemetry.ts';
-import { monitorHosts } from '../ceph/layout.ts';
 import { workersOf } from '../oslo/accounts.ts';
+import { monitorHosts } from './ceph-hosts.ts';
 
 /** MiB. Debian, and small daemons such as keepalived, chrony and the exporters. */
 const SYSTEM = 1024;

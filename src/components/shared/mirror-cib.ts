@@ -6,7 +6,7 @@ import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
 import type { ClusterContext, MirroredContribution } from '../../model/component.ts';
 import { pairs } from '../../resources/pacemaker.ts';
-import { AGENTS, PROVIDER, monitorInterval } from '../pacemaker/unit-agent.ts';
+import { AGENTS, PROVIDER, monitorInterval } from './unit-agent.ts';
 import { linkMarkup } from './mirror-link.ts';
 import { attributes, operations } from './mirror-markup.ts';
 import type { Told } from './mirror-markup.ts';

@@ -10,7 +10,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { pacemakerConfiguration } from '../../resources/pacemaker.ts';
 import { runOnce } from '../../resources/run.ts';
 import { movingUnit } from '../../resources/unit.ts';
-import { STARTED_HERE } from '../pacemaker/unit-agent.ts';
+import { STARTED_HERE } from './unit-agent.ts';
 import { TRIES, resourceId, unitMarkup } from './mirror-cib.ts';
 import { MIRROR_DIRECTORY, USERS_PROJECT } from './mirror-place.ts';
 

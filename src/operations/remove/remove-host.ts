@@ -1,7 +1,7 @@
 // The stages of `host remove` that work on the cluster as it still is. Until the mark is set, the host serves and nothing is
 // lost. From then on `apply` refuses a spec that names it, so that nobody brings it half back. Every stage can be repeated.
 import { mayDisconnect } from '../../components/pacemaker/self-fencing.ts';
-import { HOST_UNITS, REMOVED_MARK, stopUnits } from '../../components/shared/retired-units.ts';
+import { HOST_UNITS, REMOVED_MARK, stopUnits } from '../../run/retired-units.ts';
 import type { Connections } from '../../engine/context.ts';
 import { unitsOn } from '../../engine/desired.ts';
 import type { DepartureTask } from '../../model/departure.ts';

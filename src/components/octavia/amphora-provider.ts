@@ -1,11 +1,11 @@
 // What the amphora provider adds to octavia.conf. IDs and addresses that only the cloud knows are in a second file,
-// which programs/amphora.py writes.
+// which ../amphora/programs/amphora.py writes.
 // Manual: https://docs.openstack.org/octavia/2025.1/configuration/configref.html
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { hasAmphorae } from '../../model/amphora.ts';
 import { hostsWithRole } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
-import type { Provider } from '../octavia/provider.ts';
+import type { Provider } from './provider.ts';
 import { workersOf } from '../oslo/accounts.ts';
 import { databaseUrl } from '../oslo/database.ts';
 import { regionOf } from '../oslo/identity.ts';
@@ -13,7 +13,6 @@ import { CA_FILE } from '../oslo/sections.ts';
 import { CLIENT_PORT } from '../etcd/config.ts';
 import { tlsFiles } from '../shared/ovn.ts';
 import { vipAddress } from '../shared/vips.ts';
-import { TLS_FILES } from './authorities.ts';
 
 export const WORKER = 'octavia-worker';
 export const HEALTH_MANAGER = 'octavia-health-manager';
@@ -29,6 +28,14 @@ export const CLAIM_SECONDS = 30;
 export const SECRETS = { heartbeat: 'amphora/heartbeat', passphrase: 'amphora/passphrase' } as const;
 /** So many silent amphorae at once are more likely a fault of the management network; replacing them would do harm. */
 const FAILOVER_THRESHOLD = 10;
+
+const TLS = '/etc/hastack/tls';
+export const TLS_FILES = {
+  serverCa: `${TLS}/amphora-server-ca.crt`,
+  serverCaKey: `${TLS}/amphora-server-ca.key`,
+  clientCa: `${TLS}/amphora-client-ca.crt`,
+  client: `${TLS}/amphora-client.pem`,
+} as const;
 
 export const amphoraProvider: Provider = {
   name: 'amphora',

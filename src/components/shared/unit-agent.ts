@@ -1,4 +1,4 @@
-// The resource agent (unit-agent.sh) by which Pacemaker starts, watches and stops a systemd unit.
+// The resource agent (../pacemaker/unit-agent.sh) by which Pacemaker starts, watches and stops a systemd unit.
 //
 // Pacemaker has a class for units of its own. It waits until a start is over, and until then it decides nothing else for the
 // whole cluster: a database that copies its data for an hour would keep it from fencing anybody. This agent gives the order

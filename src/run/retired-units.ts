@@ -1,16 +1,16 @@
 // Stops what hastack once started on a host and the spec no longer gives it. A unit is hastack's when it has a stamp
 // (model/unit.ts), also from an earlier release, and a component declares it. Stopped units are held, so that nothing starts them again; `apply` releases
 // them when they return to the spec. No data, configuration file or package is removed.
-import program from '#programs/shared/retired-units.sh';
-import { MARK_DIRECTORY } from '../../engine/marks.ts';
-import type { Resource, Script } from '../../model/resource.ts';
-import { HELD_DIRECTORY, STAMP_DIRECTORY } from '../../model/unit.ts';
-import { sh } from '../../remote/shell.ts';
-import { delegated } from '../../resources/delegated.ts';
-import type { DelegatedDesired } from '../../resources/delegated.ts';
-import { HOLD_FUNCTION } from '../../resources/unit-hold.ts';
-import { TLS_DIRECTORY } from '../oslo/sections.ts';
-import { SBD_MEMBER } from '../pacemaker/self-fencing.ts';
+import program from '#programs/run/retired-units.sh';
+import { MARK_DIRECTORY } from '../engine/marks.ts';
+import type { Resource, Script } from '../model/resource.ts';
+import { HELD_DIRECTORY, STAMP_DIRECTORY } from '../model/unit.ts';
+import { sh } from '../remote/shell.ts';
+import { delegated } from '../resources/delegated.ts';
+import type { DelegatedDesired } from '../resources/delegated.ts';
+import { HOLD_FUNCTION } from '../resources/unit-hold.ts';
+import { TLS_DIRECTORY } from '../components/oslo/sections.ts';
+import { SBD_MEMBER } from '../components/pacemaker/self-fencing.ts';
 
 /** Shell patterns of the units that keep a host reachable and its file systems mounted. Nothing here ever stops them. */
 export const HOST_UNITS: readonly string[] = [
