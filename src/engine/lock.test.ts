@@ -8,7 +8,7 @@ import { systemClock } from '../lib/system-clock.ts';
 import { systemRandom } from '../lib/system-random.ts';
 import { HastackError } from '../model/error.ts';
 import type { RunEvent } from '../model/event.ts';
-import { localTransport } from '../remote/local.ts';
+import { localTransport } from '../remote/testing/local.ts';
 import type { Session } from '../remote/transport.ts';
 import { LOCK_DIRECTORY } from './lock-script.ts';
 import { takeLock } from './lock.ts';

@@ -1,10 +1,11 @@
 // haproxy.cfg and keepalived.conf as HAProxy and keepalived read them: words, sections, conditions, definitions.
 import { describe, expect, it } from 'vitest';
 
-import { haproxySections, inheritance, linesOf, parseHaproxyCfg } from './haproxy-cfg-read.ts';
+import { inheritance, linesOf, parseHaproxyCfg } from './haproxy-cfg-read.ts';
 import { splitHaproxyLine } from './haproxy-words.ts';
-import { keepalivedNodes, nodesOf, parseKeepalivedConf } from './keepalived-conf-read.ts';
+import { parseKeepalivedConf } from './keepalived-conf-read.ts';
 import { splitKeepalivedLine } from './keepalived-words.ts';
+import { haproxySections, keepalivedNodes } from './testing/as-written.ts';
 
 // The expected words were checked against HAProxy's own parser.
 describe('splitHaproxyLine', () => {
@@ -162,7 +163,7 @@ describe('parseKeepalivedConf', () => {
       },
       { words: ['empty'], block: [] },
     ]);
-    const [instance] = nodesOf(document.nodes, 'vrrp_instance', 'V1');
+    const instance = document.nodes.find(({ words }) => words[0] === 'vrrp_instance');
     expect(instance).toMatchObject({
       line: 4,
       column: 1,

@@ -3,7 +3,7 @@
 // A line with { opens a section, whatever else it has; without it, a line with : is an option; else } closes.
 // corosync stops at the first bad line; this reports it and goes on. Sections that are never closed end with the
 // file. Manual: corosync.conf(5)
-import type { CorosyncNode, CorosyncOption, CorosyncSection } from './corosync-conf-write.ts';
+import type { CorosyncOption, CorosyncSection } from './corosync-conf-write.ts';
 import type { Parsed, Place } from './document.ts';
 import { Problems, placeIn, textLines, trimmedBy } from './text-lines.ts';
 import type { TextLine } from './text-lines.ts';
@@ -60,15 +60,6 @@ export function sectionsAt(nodes: readonly PlacedNode[], path: string): readonly
 /** The option that counts: the last one with that key. */
 export function optionIn(nodes: readonly PlacedNode[], key: string): PlacedOption | undefined {
   return nodes.findLast((node): node is PlacedOption => node.kind === 'option' && node.key === key);
-}
-
-/** The same tree without places, as writeCorosyncConf takes it. */
-export function corosyncNodes(nodes: readonly PlacedNode[]): readonly CorosyncNode[] {
-  return nodes.map((node) =>
-    node.kind === 'option'
-      ? { kind: 'option', key: node.key, value: node.value }
-      : { kind: 'section', name: node.name, nodes: corosyncNodes(node.nodes) },
-  );
 }
 
 function readLine(state: State, line: TextLine): void {

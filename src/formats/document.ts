@@ -53,20 +53,10 @@ export function optionsOf(document: SectionedDocument, section: string): readonl
   return document.sections.filter(({ name }) => name === section).flatMap(({ options }) => options);
 }
 
-/** The options with a key, in order; for most programs the last one wins. */
-export function withKey(options: readonly Option[], key: string): readonly Option[] {
-  return options.filter((option) => option.key === key);
-}
-
 /** The tree a writer takes: repeated sections joined, repeated options as lists, bare ones as `true`. */
 export function treeOf(document: SectionedDocument): Readonly<Record<string, OptionTable>> {
   const names = [...new Set(document.sections.map(({ name }) => name))];
   return Object.fromEntries(names.map((name) => [name, tableOf(optionsOf(document, name))]));
-}
-
-/** The same for a flat document: everything under the section ''. */
-export function flatTreeOf(document: FlatDocument): Readonly<Record<string, OptionTable>> {
-  return { '': tableOf(document.options) };
 }
 
 function tableOf(options: readonly Option[]): OptionTable {

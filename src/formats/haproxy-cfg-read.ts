@@ -6,7 +6,6 @@
 import { grouped } from '../lib/grouped.ts';
 import { remembered } from '../lib/remembered.ts';
 import type { Parsed, Place } from './document.ts';
-import type { HaproxySection } from './haproxy-cfg-write.ts';
 import { plainWords, splitHaproxyLine } from './haproxy-words.ts';
 import { isLikeKeyword, keptWords } from './kept-words.ts';
 import { Problems, eachLine, placeIn } from './text-lines.ts';
@@ -92,16 +91,6 @@ export function parseHaproxyCfg(text: string, file: string): Parsed<HaproxyDocum
     problems.add(placeIn(last, last.text.length), 'no line break at the end: HAProxy takes the file for truncated');
   }
   return { document: { file, sections: state.sections }, problems: problems.sorted() };
-}
-
-/** The sections without places, as writeHaproxyCfg takes them. Words that expand become literal. */
-export function haproxySections(document: HaproxyDocument): readonly HaproxySection[] {
-  return document.sections.map((section) => ({
-    keyword: section.keyword,
-    ...(section.name === undefined ? {} : { name: section.name }),
-    ...(section.arguments.length === 0 ? {} : { arguments: section.arguments.map(({ text }) => text) }),
-    lines: section.lines.map(({ texts }) => texts),
-  }));
 }
 
 /** Lines of a section that start with these words, `no` and `default` aside: linesOf(section, 'timeout', 'client'). */

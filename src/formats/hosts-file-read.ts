@@ -1,10 +1,12 @@
 // Reads /etc/hosts: an address and its names; # starts a comment anywhere. Lines without a name have no effect and
 // are reported. Addresses are kept as written. Manual: hosts(5)
 import type { Parsed, Place } from './document.ts';
-import type { HostsEntry } from './hosts-file-write.ts';
 import { Problems, placeIn, textLines } from './text-lines.ts';
 
-export interface HostsLine extends HostsEntry, Place {}
+export interface HostsLine extends Place {
+  readonly address: string;
+  readonly names: readonly string[];
+}
 
 export interface HostsDocument {
   readonly file: string;
@@ -24,9 +26,4 @@ export function parseHostsFile(text: string, file: string): Parsed<HostsDocument
     else entries.push({ address: address[0], names: names.map(([name]) => name), ...place });
   }
   return { document: { file, entries }, problems: problems.sorted() };
-}
-
-/** Addresses that a name stands for, in order. */
-export function addressesOf(document: HostsDocument, name: string): readonly string[] {
-  return document.entries.filter(({ names }) => names.includes(name)).map(({ address }) => address);
 }

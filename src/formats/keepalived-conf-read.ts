@@ -103,20 +103,6 @@ export function parseKeepalivedConf(text: string, file: string): Parsed<Keepaliv
   return { document: { file, nodes: state.top, definitions: state.definitions }, problems: problems.sorted() };
 }
 
-/** The nodes without places, as writeKeepalivedConf takes them. */
-export function keepalivedNodes(nodes: readonly PlacedNode[]): readonly KeepalivedNode[] {
-  return nodes.map(({ words, block, condition }) => ({
-    words,
-    ...(block === undefined ? {} : { block: keepalivedNodes(block) }),
-    ...(condition === undefined ? {} : { condition }),
-  }));
-}
-
-/** Nodes that start with these words: nodesOf(document.nodes, 'vrrp_instance'). */
-export function nodesOf(nodes: readonly PlacedNode[], ...words: readonly string[]): readonly PlacedNode[] {
-  return nodes.filter((node) => words.every((word, index) => node.words[index] === word));
-}
-
 function readLine(state: State, line: TextLine): void {
   // Most lines have no condition, no definition and no escape.
   if (state.continued === undefined && !/[@$\\]/.test(line.text)) {

@@ -7,7 +7,6 @@
 // in a file that ends in .cnf; under another name the head was cut off, and other groups may follow.
 // Manual: https://mariadb.com/kb/en/configuring-mariadb-with-option-files/
 import type { Option, Parsed, Place, SectionedDocument } from './document.ts';
-import { mariadbName } from './overrides.ts';
 import { Problems, eachLine, placeIn, trimmedPart } from './text-lines.ts';
 import type { Part, TextLine } from './text-lines.ts';
 
@@ -53,14 +52,6 @@ export function parseMyCnf(text: string, file: string): Parsed<MyCnfDocument> {
   const state: State = { problems, sections: [], includes: [], excerpt, named };
   for (const line of eachLine(text, problems)) readLine(state, line);
   return { document: { file, sections: state.sections, includes: state.includes }, problems: problems.sorted() };
-}
-
-/** The option that counts for a program that reads these groups: the last one in the file, whatever its spelling. */
-export function lastOption(document: MyCnfDocument, groups: readonly string[], key: string): Option | undefined {
-  return document.sections
-    .filter(({ name }) => groups.includes(name))
-    .flatMap(({ options }) => options)
-    .findLast((option) => mariadbName(option.key) === mariadbName(key));
 }
 
 function readLine(state: State, line: TextLine): void {

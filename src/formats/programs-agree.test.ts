@@ -7,9 +7,9 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 
-import { flatTreeOf } from './document.ts';
 import { parseEnvFile } from './env-file-read.ts';
 import { writeEnvFile } from './env-file-write.ts';
+import { flatTreeOf } from './testing/as-written.ts';
 
 const SPECIAL = Array.from(' \t"\'\\$`#;!\n*~ab=&|<>(){}[]é');
 

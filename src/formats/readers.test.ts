@@ -3,18 +3,19 @@ import { describe, expect, it } from 'vitest';
 
 import { parseChronyConf } from './chrony-conf-read.ts';
 import { optionIn, parseCorosyncConf, sectionsAt } from './corosync-conf-read.ts';
-import { flatTreeOf, optionsOf, treeOf, withKey } from './document.ts';
+import { optionsOf, treeOf } from './document.ts';
 import type { Parsed } from './document.ts';
 import { parseEnvFile } from './env-file-read.ts';
-import { addressesOf, parseHostsFile } from './hosts-file-read.ts';
+import { parseHostsFile } from './hosts-file-read.ts';
 import { parseLimitsConf } from './limits-conf-read.ts';
 import { parseMemcachedConf } from './memcached-conf-read.ts';
-import { lastOption, parseMyCnf } from './my-cnf-read.ts';
+import { parseMyCnf } from './my-cnf-read.ts';
 import { parseIni } from './oslo-ini-read.ts';
 import { parseRabbitmqConf } from './rabbitmq-conf-read.ts';
-import { parseSysctlConf, settingName, sysctlValue } from './sysctl-conf-read.ts';
-import { lastValue, parseSystemdUnit } from './systemd-unit-read.ts';
+import { parseSysctlConf } from './sysctl-conf-read.ts';
+import { parseSystemdUnit } from './systemd-unit-read.ts';
 import { parseProviderOptions } from './wsrep-provider-options.ts';
+import { flatTreeOf } from './testing/as-written.ts';
 
 const problemsOf = (parsed: Parsed<unknown>): readonly string[] =>
   parsed.problems.map(({ line, column, message }) => `${line}:${column} ${message}`);
@@ -38,7 +39,11 @@ describe('parseIni', () => {
         },
       ],
     });
-    expect(withKey(optionsOf(document, 'DEFAULT'), 'key').map(({ value }) => value)).toEqual(['a=b;c#d', '2']);
+    expect(
+      optionsOf(document, 'DEFAULT')
+        .filter(({ key }) => key === 'key')
+        .map(({ value }) => value),
+    ).toEqual(['a=b;c#d', '2']);
   });
 
   it('joins continuation lines, also the ones that look like comments, and says so', () => {
@@ -77,12 +82,6 @@ describe('parseMyCnf', () => {
     });
   });
 
-  it('takes the last of an option in any of the groups, - and _ being equal', () => {
-    const { document } = parseMyCnf('[mysqld]\nwsrep-on = 1\n[galera]\nWSREP_ON=0\n[client]\nwsrep_on=2\n', 'f');
-    expect(lastOption(document, ['mysqld', 'galera'], 'wsrep_on')).toMatchObject({ value: '0', line: 4, column: 1 });
-    expect(lastOption(document, ['mysqld'], 'port')).toBeUndefined();
-  });
-
   it('reports what stops the server', () => {
     const parsed = parseMyCnf('a=1\n[x\n=2\n!includes y\n!include\n', 'f');
     expect(parsed.problems.map(({ line }) => line)).toEqual([1, 2, 3, 4, 5]);
@@ -118,7 +117,7 @@ describe('parseSystemdUnit', () => {
     );
     expect(problems).toEqual([]);
     expect(treeOf(document)).toEqual({ Service: { ExecStart: ['', '/x    -a \\\\'], Restart: 'always' } });
-    expect(lastValue(document, 'Service', 'Restart')).toMatchObject({
+    expect(optionsOf(document, 'Service').at(-1)).toMatchObject({
       line: 7,
       column: 2,
       valueAt: { line: 7, column: 12 },
@@ -131,14 +130,12 @@ describe('parseSystemdUnit', () => {
 });
 
 describe('flat formats', () => {
-  it('sysctl: both separators, failures ignored, the last wins', () => {
+  it('sysctl: both separators, failures ignored', () => {
     const { document, problems } = parseSysctlConf(
       'net.ipv4.ip_forward=1\n; c\n-net/ipv4/conf/eth0.1/x = 2 3\n-net.a\njunk\n',
       'f',
     );
     expect(problems.map(({ line }) => line)).toEqual([5]);
-    expect(sysctlValue(document, 'net/ipv4/ip_forward')?.value).toBe('1');
-    expect(settingName('-net/ipv4/conf/eth0.1/x')).toBe('net.ipv4.conf.eth0/1.x');
     expect(document.options.map(({ key, value }) => [key, value])).toEqual([
       ['net.ipv4.ip_forward', '1'],
       ['-net/ipv4/conf/eth0.1/x', '2 3'],
@@ -191,7 +188,12 @@ describe('flat formats', () => {
       '127.0.0.1 localhost # x\n10.0.0.1\tctl1.x ctl1\nfe80::1%lo l\n::1 ctl1\n10.0.0.2\nname 1.1.1.1\n',
       'f',
     );
-    expect(addressesOf(document, 'ctl1')).toEqual(['10.0.0.1', '::1']);
+    expect(document.entries.map(({ address, names }) => [address, ...names].join(' '))).toEqual([
+      '127.0.0.1 localhost',
+      '10.0.0.1 ctl1.x ctl1',
+      'fe80::1%lo l',
+      '::1 ctl1',
+    ]);
     expect(problems.map(({ line }) => line)).toEqual([5, 6]);
   });
 

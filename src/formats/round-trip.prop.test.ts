@@ -5,41 +5,34 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { HastackError } from '../model/error.ts';
-import { parseChronyConf } from './chrony-conf-read.ts';
-import { writeChronyConf } from './chrony-conf-write.ts';
 import type { ConfigTree } from './config-tree.ts';
-import { corosyncNodes, parseCorosyncConf } from './corosync-conf-read.ts';
+import { parseCorosyncConf } from './corosync-conf-read.ts';
 import { writeCorosyncConf } from './corosync-conf-write.ts';
 import type { CorosyncNode } from './corosync-conf-write.ts';
-import { flatTreeOf, treeOf } from './document.ts';
+import { treeOf } from './document.ts';
 import type { FlatDocument, Parsed, SectionedDocument } from './document.ts';
 import { parseEnvFile } from './env-file-read.ts';
 import { writeEnvFile } from './env-file-write.ts';
-import { haproxySections, parseHaproxyCfg } from './haproxy-cfg-read.ts';
+import { parseHaproxyCfg } from './haproxy-cfg-read.ts';
 import { writeHaproxyCfg } from './haproxy-cfg-write.ts';
 import type { HaproxySection } from './haproxy-cfg-write.ts';
-import { parseHostsFile } from './hosts-file-read.ts';
-import { writeHostsFile } from './hosts-file-write.ts';
-import { keepalivedNodes, parseKeepalivedConf } from './keepalived-conf-read.ts';
+import { parseKeepalivedConf } from './keepalived-conf-read.ts';
 import { writeKeepalivedConf } from './keepalived-conf-write.ts';
 import type { KeepalivedNode } from './keepalived-conf-write.ts';
 import { parseLimitsConf } from './limits-conf-read.ts';
 import { writeLimitsConf } from './limits-conf-write.ts';
 import { managedHeader } from './managed-header.ts';
-import { parseMemcachedConf } from './memcached-conf-read.ts';
-import { writeMemcachedConf } from './memcached-conf-write.ts';
 import { parseMyCnf } from './my-cnf-read.ts';
 import { writeMyCnf } from './my-cnf-write.ts';
 import { parseIni } from './oslo-ini-read.ts';
 import { writeIni } from './oslo-ini-write.ts';
 import { parseRabbitmqConf } from './rabbitmq-conf-read.ts';
 import { writeRabbitmqConf } from './rabbitmq-conf-write.ts';
-import { parseSysctlConf } from './sysctl-conf-read.ts';
-import { writeSysctlConf } from './sysctl-conf-write.ts';
 import { parseSystemdUnit } from './systemd-unit-read.ts';
 import { writeSystemdUnit } from './systemd-unit-write.ts';
 import { parseProviderOptions, writeProviderOptions } from './wsrep-provider-options.ts';
 import { cases } from '../../test/support/cases.ts';
+import { corosyncNodes, flatTreeOf, haproxySections, keepalivedNodes } from './testing/as-written.ts';
 
 const RUNS = { numRuns: cases(2000) };
 
@@ -79,14 +72,6 @@ const FLAT: readonly (Format<FlatDocument> & { readonly name: string; readonly k
     yes: 'true',
   },
   {
-    name: 'sysctl',
-    write: writeSysctlConf,
-    read: parseSysctlConf,
-    back: flatTreeOf,
-    keys: /^-?[a-z]{1,4}([./][a-z0-9]{1,4}){1,3}$/,
-    yes: '1',
-  },
-  {
     name: 'limits',
     write: writeLimitsConf,
     read: parseLimitsConf,
@@ -102,14 +87,6 @@ const FLAT: readonly (Format<FlatDocument> & { readonly name: string; readonly k
     keys: /^[a-z][a-z0-9_]{0,6}$/,
     yes: 'yes',
   },
-  {
-    name: 'memcached.conf',
-    write: writeMemcachedConf,
-    read: parseMemcachedConf,
-    back: flatTreeOf,
-    keys: /^(-[a-ce-gi-z]|--[a-z]{2,6})$/,
-  },
-  { name: 'chrony.conf', write: writeChronyConf, read: parseChronyConf, back: flatTreeOf, keys: /^[a-z]{2,8}$/ },
 ];
 
 const values = fc.oneof(value, fc.array(value, { minLength: 2, maxLength: 3 }));
@@ -212,24 +189,6 @@ describe('corosync.conf', () => {
         const { document, problems } = parseCorosyncConf(managedHeader('#') + text, 'f');
         expect(problems.filter(({ message }) => !ODD_CHARACTERS.test(message))).toEqual([]);
         expect(corosyncNodes(document.nodes)).toEqual(nodes);
-      }),
-      RUNS,
-    );
-  });
-});
-
-describe('hosts', () => {
-  it('is read back as written', () => {
-    const entry = fc.record({
-      address: fc.oneof(fc.ipV4(), fc.ipV6()),
-      names: fc.array(fc.stringMatching(/^[a-z][a-z0-9.-]{0,8}$/), { minLength: 1, maxLength: 3 }),
-    });
-    fc.assert(
-      fc.property(fc.array(entry, { maxLength: 5 }), (entries) => {
-        const text = refusedOr(() => writeHostsFile(entries)) ?? '';
-        const { document, problems } = parseHostsFile(managedHeader('#') + text, 'f');
-        expect(problems).toEqual([]);
-        expect(document.entries.map(({ address, names }) => ({ address, names }))).toEqual(entries);
       }),
       RUNS,
     );

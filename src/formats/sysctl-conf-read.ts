@@ -1,7 +1,6 @@
 // Reads sysctl files: `key = value`, comments with # or ; at the start of a line, `-key` (ignore failures).
 //
-// Keys are kept as written; settingName() gives the one spelling: / and . change places when / comes first.
-// Later lines win. Manual: sysctl.d(5)
+// Keys are kept as written. Later lines win. Manual: sysctl.d(5)
 import type { FlatDocument, Option, Parsed } from './document.ts';
 import { Problems, placeIn, textLines, trimmedPart } from './text-lines.ts';
 
@@ -25,16 +24,4 @@ export function parseSysctlConf(text: string, file: string): Parsed<FlatDocument
     }
   }
   return { document: { file, options }, problems: problems.sorted() };
-}
-
-/** `net/ipv4/conf/eth0.100/rp_filter` and `net.ipv4.ip_forward`, each in the spelling with dots. */
-export function settingName(key: string): string {
-  const name = key.replace(/^-/, '');
-  const separator = /[./]/.exec(name)?.[0];
-  return separator === '/' ? name.replaceAll(/[./]/g, (character) => (character === '/' ? '.' : '/')) : name;
-}
-
-/** The value that counts: the last one. */
-export function sysctlValue(document: FlatDocument, name: string): Option | undefined {
-  return document.options.findLast((option) => settingName(option.key) === settingName(name) && option.bare !== true);
 }

@@ -31,14 +31,6 @@ export function parseSystemdUnit(text: string, file: string): Parsed<SectionedDo
   return { document: { file, sections: state.sections }, problems: problems.sorted() };
 }
 
-/** The value that counts for an option that is no list: the last one; '' when it was reset. */
-export function lastValue(document: SectionedDocument, section: string, key: string): Option | undefined {
-  return document.sections
-    .filter(({ name }) => name === section)
-    .flatMap(({ options }) => options)
-    .findLast((option) => option.key === key);
-}
-
 function readStatement({ sections, problems }: State, line: TextLine, whole: string): void {
   const { text, start } = trimmedPart(whole);
   if (text === '') return;

@@ -2,20 +2,16 @@
 import { describe, expect, it } from 'vitest';
 
 import { HastackError } from '../model/error.ts';
-import { writeChronyConf } from './chrony-conf-write.ts';
 import { onlySection, scalarText } from './config-tree.ts';
 import { option, section, writeCorosyncConf } from './corosync-conf-write.ts';
 import { writeEnvFile } from './env-file-write.ts';
 import { haproxyWord, writeHaproxyCfg } from './haproxy-cfg-write.ts';
-import { writeHostsFile } from './hosts-file-write.ts';
 import { block, line, writeKeepalivedConf } from './keepalived-conf-write.ts';
 import { writeLimitsConf } from './limits-conf-write.ts';
 import { isManaged, managedHeader } from './managed-header.ts';
-import { writeMemcachedConf } from './memcached-conf-write.ts';
 import { writeMyCnf } from './my-cnf-write.ts';
 import { writeIni } from './oslo-ini-write.ts';
 import { writeRabbitmqConf } from './rabbitmq-conf-write.ts';
-import { writeSysctlConf } from './sysctl-conf-write.ts';
 import { writeSystemdUnit } from './systemd-unit-write.ts';
 import { writeProviderOptions } from './wsrep-provider-options.ts';
 
@@ -68,19 +64,8 @@ describe('writers', () => {
   });
 
   it('flat formats', () => {
-    expect(writeSysctlConf({ '': { 'net.ipv4.ip_nonlocal_bind': true, 'vm.swappiness': 1 } })).toBe(
-      'net.ipv4.ip_nonlocal_bind = 1\nvm.swappiness = 1\n',
-    );
     expect(writeLimitsConf({ '': { 'rabbitmq - nofile': 65536 } })).toBe('rabbitmq\t-\tnofile\t65536\n');
     expect(writeEnvFile({ '': { A: 'x "y" $z' } })).toBe('A="x \\"y\\" \\$z"\n');
-    expect(writeMemcachedConf({ '': { '-m': 64, '-l': '10.0.0.1', '-v': true, '-S': false, '-U': 0 } })).toBe(
-      '-m 64\n-l 10.0.0.1\n-v\n-U 0\n',
-    );
-    expect(() => writeMemcachedConf({ '': { '-l': '$(reboot)' } })).toThrow(/shell/);
-    expect(writeChronyConf({ '': { server: ['a iburst', 'b iburst'], rtcsync: true, makestep: '1 3' } })).toBe(
-      'server a iburst\nserver b iburst\nrtcsync\nmakestep 1 3\n',
-    );
-    expect(writeHostsFile([{ address: '10.0.0.1', names: ['ctl1.x', 'ctl1'] }])).toBe('10.0.0.1\tctl1.x ctl1\n');
     expect(writeProviderOptions({ 'gcache.size': '1G', 'socket.ssl': true, 'pc.weight': 2 })).toBe(
       'gcache.size=1G; socket.ssl=yes; pc.weight=2',
     );

@@ -3,7 +3,6 @@ import ipaddr from 'ipaddr.js';
 import { describe, expect, it } from 'vitest';
 
 import {
-  broadcastAddress,
   compareAddresses,
   contains,
   formatAddress,
@@ -66,11 +65,13 @@ describe('parseAddress', () => {
   });
 });
 
+const lastAddress = ({ family, last }: ReturnType<typeof cidr>): string => formatAddress({ family, number: last });
+
 describe('networks', () => {
   it('knows first, last and usable addresses', () => {
     const network = cidr('10.10.1.77/24');
     expect(formatCidr(network)).toBe('10.10.1.0/24');
-    expect([networkAddress(network), broadcastAddress(network), prefixLength(network)]).toEqual([
+    expect([networkAddress(network), lastAddress(network), prefixLength(network)]).toEqual([
       '10.10.1.0',
       '10.10.1.255',
       24,
@@ -125,7 +126,7 @@ describe('networks', () => {
         const inside = contains(network, address(other));
         const between =
           compareAddresses(address(networkAddress(network)), address(other)) <= 0 &&
-          compareAddresses(address(other), address(broadcastAddress(network))) <= 0;
+          compareAddresses(address(other), address(lastAddress(network))) <= 0;
         expect(inside).toBe(between);
         expect(contains(network, address(base))).toBe(true);
         // Two networks either nest or are apart.

@@ -78,11 +78,6 @@ export function networkAddress(cidr: Cidr): string {
   return formatAddress({ family: cidr.family, number: cidr.first });
 }
 
-/** The last address; IPv6 has no broadcast, so there it is only the end of the range. */
-export function broadcastAddress(cidr: Cidr): string {
-  return formatAddress({ family: cidr.family, number: cidr.last });
-}
-
 export function formatCidr(cidr: Cidr): string {
   return `${networkAddress(cidr)}/${cidr.prefix}`;
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { CycleError, levels, topologicalOrder } from './graph.ts';
+import { CycleError, topologicalOrder } from './graph.ts';
 
 const after =
   (edges: Readonly<Record<string, readonly string[]>>) =>
@@ -29,19 +29,8 @@ describe('topologicalOrder', () => {
     const order = topologicalOrder(nodes, (node) => (node === '49999' ? [] : [String(Number(node) + 1)]));
     expect(order[0]).toBe('49999');
   });
-});
 
-describe('levels', () => {
-  it('puts every node right after the last it waits for', () => {
-    expect(levels(['a', 'b', 'c', 'd'], after({ b: ['a'], c: ['a'], d: ['b', 'a'] }))).toEqual([
-      ['a'],
-      ['b', 'c'],
-      ['d'],
-    ]);
-    expect(levels([], after({}))).toEqual([]);
-  });
-
-  it('agrees with the order for any graph without a cycle', () => {
+  it('orders any graph without a cycle', () => {
     const graph = fc.array(fc.array(fc.nat(11), { maxLength: 4 }), { minLength: 1, maxLength: 12 });
     fc.assert(
       fc.property(graph, (raw) => {
@@ -51,13 +40,9 @@ describe('levels', () => {
         const edgesOf = (node: string): readonly string[] => edges[Number(node)] ?? [];
         const order = topologicalOrder(nodes, edgesOf);
         expect(order.toSorted()).toEqual(nodes.toSorted());
-        const grouped = levels(nodes, edgesOf);
-        const levelOf = new Map(grouped.flatMap((group, level) => group.map((node) => [node, level] as const)));
         for (const node of nodes) {
           const before = edgesOf(node);
           for (const other of before) expect(order.indexOf(other)).toBeLessThan(order.indexOf(node));
-          const expected = Math.max(-1, ...before.map((other) => levelOf.get(other) ?? -1)) + 1;
-          expect(levelOf.get(node)).toBe(expected);
         }
       }),
     );

@@ -1,6 +1,6 @@
-// Order of things that come after other things: components, phases, steps.
+// Order of things that come after other things: components, failure rules.
 //
-// Both functions keep the given order wherever the dependencies leave a choice, so that plans and logs read the
+// It keeps the given order wherever the dependencies leave a choice, so that plans and logs read the
 // same every time. Names in `after` that are not nodes are ignored (a component that is not deployed).
 // A cycle is an error that names it: a → b → a.
 
@@ -19,36 +19,6 @@ export function topologicalOrder(
   nodes: readonly string[],
   after: (node: string) => readonly string[],
 ): readonly string[] {
-  return visit(nodes, after).order;
-}
-
-/** Groups that can go side by side: every node is in the first level after the levels of all it comes after. */
-export function levels(
-  nodes: readonly string[],
-  after: (node: string) => readonly string[],
-): readonly (readonly string[])[] {
-  const { order, before } = visit(nodes, after);
-  const levelOf = new Map<string, number>();
-  for (const node of order) {
-    const deepest = Math.max(-1, ...(before.get(node) ?? []).map((other) => levelOf.get(other) ?? -1));
-    levelOf.set(node, deepest + 1);
-  }
-  const groups: string[][] = [];
-  for (const node of new Set(nodes)) {
-    const level = levelOf.get(node) ?? 0;
-    while (groups.length <= level) groups.push([]);
-    groups[level]?.push(node);
-  }
-  return groups;
-}
-
-interface Visited {
-  readonly order: readonly string[];
-  /** What each node comes after, nodes of the graph only. */
-  readonly before: ReadonlyMap<string, readonly string[]>;
-}
-
-function visit(nodes: readonly string[], after: (node: string) => readonly string[]): Visited {
   const known = new Set(nodes);
   const before = new Map([...known].map((node) => [node, after(node).filter((other) => known.has(other))] as const));
   const order: string[] = [];
@@ -73,5 +43,5 @@ function visit(nodes: readonly string[], after: (node: string) => readonly strin
       }
     }
   }
-  return { order, before };
+  return order;
 }

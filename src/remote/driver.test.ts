@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from 'vitest';
 import { systemClock } from '../lib/system-clock.ts';
 import { DRIVER_LIMITS } from './driver.ts';
-import { localTransport } from './local.ts';
-import type { LocalOptions } from './local.ts';
+import { localTransport } from './testing/local.ts';
+import type { LocalOptions } from './testing/local.ts';
 import { sh } from './shell.ts';
 import type { Session } from './transport.ts';
 

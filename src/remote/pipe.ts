@@ -43,7 +43,7 @@ export function opensshPipe(options: {
   };
 }
 
-/** As the user of this process. */
+/** @internal For tests: runs as the user of this process. */
 export function localPipe(clock: Clock): Pipe {
   return (request) => run(request, clock, ['sh', '-c', HEAD + request.program]);
 }

@@ -3,6 +3,7 @@
 import type { DesiredComponent, DesiredState, DesiredStep } from '../engine/desired.ts';
 import { COMMON_PACKAGES, packagesComponent } from '../components/packages.ts';
 import type { PackageDemand } from '../components/packages.ts';
+import { topologicalOrder } from '../lib/graph.ts';
 import type { Cluster } from '../model/cluster.ts';
 import { controlHosts } from '../model/cluster.ts';
 import type { Component, ComponentStep } from '../model/component.ts';
@@ -119,19 +120,6 @@ function databaseFirst({ deployed }: ContextInput, hosts: Deployed['hosts']): re
 /** Stable: a component comes as early as the registry has it and its `after` allow. */
 function inOrder(cluster: Cluster, deployed: readonly Deployed[]): readonly Deployed[] {
   const byId = new Map(deployed.map((each) => [each.component.id, each]));
-  const done = new Set<string>();
-  const ordered: Deployed[] = [];
-  const visit = (each: Deployed, path: readonly string[]): void => {
-    const { id } = each.component;
-    if (done.has(id)) return;
-    if (path.includes(id)) throw new Error(`components wait for each other: ${[...path, id].join(' → ')}`);
-    for (const before of afterOf(each.component, cluster)) {
-      const earlier = byId.get(before);
-      if (earlier !== undefined) visit(earlier, [...path, id]);
-    }
-    done.add(id);
-    ordered.push(each);
-  };
-  for (const each of deployed) visit(each, []);
-  return ordered;
+  const after = new Map(deployed.map(({ component }) => [component.id, afterOf(component, cluster)]));
+  return topologicalOrder([...byId.keys()], (id) => after.get(id) ?? []).flatMap((id) => byId.get(id) ?? []);
 }

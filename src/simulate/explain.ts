@@ -1,7 +1,7 @@
 // Effects in words: the chain from what failed to the capability, with the terms that add up to the seconds, and the
 // change of the spec that helps most. Pure.
 import type { Because, CapabilityEffect } from '../model/simulation.ts';
-import { addSeconds, NO_TIME } from '../model/seconds.ts';
+import { NO_TIME } from '../model/seconds.ts';
 import type { Seconds } from '../model/seconds.ts';
 import { adviceFor } from './advice.ts';
 import type { Cause, Loss, RawEffect, Slowest } from './effect.ts';
@@ -132,13 +132,6 @@ function wayTo(model: FailureModel, capability: number, target: number) {
     at = above;
   }
   return way;
-}
-
-/** The sum of terms of an interruption, for those who check it. */
-export function sumOf(because: readonly Because[], explains: Because['explains']): Seconds {
-  return because
-    .filter((each) => each.explains === explains)
-    .reduce((sum, each) => addSeconds(sum, each.seconds), NO_TIME);
 }
 
 /** Binary sums of decimal seconds. */

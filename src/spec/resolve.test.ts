@@ -1,7 +1,6 @@
 // What a small spec becomes: every default is filled in and explained, the user's words win.
 import { describe, expect, it } from 'vitest';
 import { checkSpec, requireCluster } from './check.ts';
-import { explainSpec } from './explain.ts';
 
 const HOSTS = [1, 2, 3]
   .map((n) => `  ctl${n}: { roles: [control, network], addresses: { management: 10.1.0.1${n}, data: 10.2.0.1${n} } }`)
@@ -174,9 +173,9 @@ config:
   });
 });
 
-describe('explainSpec', () => {
+describe('the defaults of a spec', () => {
   it('lists exactly what the user did not write', () => {
-    const paths = explainSpec(SPEC, 'a.yaml').map(({ path }) => path);
+    const paths = checkSpec(SPEC, 'a.yaml').defaults.map(({ path }) => path);
     expect(paths).toEqual(
       expect.arrayContaining([
         'release',
@@ -191,12 +190,12 @@ describe('explainSpec', () => {
     );
     expect(paths).not.toContain('networks.data.mtu');
     expect(new Set(paths).size).toBe(paths.length);
-    const given = explainSpec(`${SPEC}firewall: none\nrelease: epoxy\n`, 'a.yaml').map(({ path }) => path);
+    const given = checkSpec(`${SPEC}firewall: none\nrelease: epoxy\n`, 'a.yaml').defaults.map(({ path }) => path);
     expect(paths.filter((path) => !given.includes(path))).toEqual(['release', 'firewall']);
   });
 
   it('is empty for a spec that is not valid', () => {
-    expect(explainSpec('cluster: 3', 'a.yaml')).toEqual([]);
+    expect(checkSpec('cluster: 3', 'a.yaml').defaults).toEqual([]);
   });
 });
 

@@ -12,7 +12,7 @@ import { COMPONENTS } from '../../src/components/registry.gen.ts';
 import { systemClock } from '../../src/lib/system-clock.ts';
 import { clusterComponents } from '../../src/run/desired.ts';
 import { hostHistory } from '../../src/operations/monitoring/host-history.ts';
-import { localTransport } from '../../src/remote/local.ts';
+import { localTransport } from '../../src/remote/testing/local.ts';
 import type { Transport } from '../../src/remote/transport.ts';
 import { fakeIdentity } from '../support/fake-identity.ts';
 import { monitoredCluster } from '../support/monitored-cluster.ts';

@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '../../src/lib/system-clock.ts';
-import { localTransport } from '../../src/remote/local.ts';
+import { localTransport } from '../../src/remote/testing/local.ts';
 import type { Session } from '../../src/remote/transport.ts';
 
 const PROGRAM = '/usr/bin/prometheus-alertmanager';

@@ -5,7 +5,7 @@ import { COMPONENTS } from '../../src/components/registry.gen.ts';
 import type { Capability } from '../../src/model/capability.ts';
 import { NO_TIME } from '../../src/model/seconds.ts';
 import { Evaluator } from '../../src/simulate/evaluator.ts';
-import { explained, sumOf } from '../../src/simulate/explain.ts';
+import { explained } from '../../src/simulate/explain.ts';
 import { checkSpec } from '../../src/spec/check.ts';
 import { initText } from '../../src/spec/init.ts';
 import type { PresetName } from '../../src/spec/presets/names.ts';
@@ -49,7 +49,9 @@ function cost(preset: PresetName, changes: readonly Change[]) {
     // Every cell says why, and what to change.
     if (state !== 'unaffected') expect(`${because.length > 0} ${improve ?? ''}`).toMatch(/^true .{20,}/);
     // The terms add up to what is said.
-    if (state === 'interrupted') expect(sumOf(because, 'expected').expected).toBeCloseTo(seconds.expected, 2);
+    const terms = because.filter(({ explains }) => explains === 'expected');
+    const sum = terms.reduce((total, term) => total + term.seconds.expected, 0);
+    if (state === 'interrupted') expect(sum).toBeCloseTo(seconds.expected, 2);
     if (state === 'down') return part === undefined ? 'down' : 'part';
     return state === 'unaffected' ? 'ok' : String(seconds.expected);
   };

@@ -73,7 +73,3 @@ export function leastOsdsOf(cluster: Cluster): number {
     .map((host) => devicesOf(cluster, host))
     .reduce((sum, devices) => sum + (isRule(devices) ? 1 : devices.length), 0);
 }
-
-function listOf(value: unknown): readonly string[] | undefined {
-  return Array.isArray(value) ? value.map(String) : undefined;
-}

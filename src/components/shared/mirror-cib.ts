@@ -1,6 +1,6 @@
 // The mirror as Pacemaker is told of it: DRBD on both servers, written on one of them only; the file system there; and behind
 // it, each after those that it needs, the units whose data are on it.
-// The agents are the stock ones, but for the units (pacemaker/unit-agent.ts): Pacemaker waits until each has started.
+// The agents are the stock ones, but for the units (unit-agent.ts): Pacemaker waits until each has started.
 // Manuals: ocf_linbit_drbd(7), ocf_heartbeat_Filesystem(7); Pacemaker Explained, "Promotable Clones", "Constraints"
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';

@@ -70,7 +70,7 @@ function rulesOfPair(cluster: Cluster): readonly PlacedRule[] {
   ];
 }
 
-/** The same before anything is deployed. */
+/** @internal For scripts/campaign-agreement.mjs: the same before anything is deployed. */
 export function rulesOfCluster(cluster: Cluster, registry: readonly Component[]): ReadonlyMap<string, Placed> {
   return rulesOfDeployed({ cluster, deployed: deployedComponents(cluster, registry), identity: NO_IDENTITY });
 }

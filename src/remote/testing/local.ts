@@ -1,12 +1,12 @@
-// Sessions on this machine, by the same driver as over ssh but without ssh: for tests and for `lab` itself.
+// Sessions on this machine, by the same driver as over ssh but without ssh, for tests.
 // Scripts run as the user of this process. On failure: HastackError `unreachable` with what perl said.
 import { spawn } from 'node:child_process';
-import type { Clock } from '../model/clock.ts';
-import { HastackError } from '../model/error.ts';
-import { DriverSession } from './driver-session.ts';
-import { bootstrap, DRIVER_LIMITS, driverSource } from './driver.ts';
-import type { DriverLimits } from './driver.ts';
-import type { Transport } from './transport.ts';
+import type { Clock } from '../../model/clock.ts';
+import { HastackError } from '../../model/error.ts';
+import { DriverSession } from '../driver-session.ts';
+import { bootstrap, DRIVER_LIMITS, driverSource } from '../driver.ts';
+import type { DriverLimits } from '../driver.ts';
+import type { Transport } from '../transport.ts';
 
 const GREETING_MS = 20_000;
 
