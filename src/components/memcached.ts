@@ -8,6 +8,7 @@ import type { MemberGroup } from '../model/member-group.ts';
 import type { Resource } from '../model/resource.ts';
 import { seconds } from '../model/seconds.ts';
 import { memcachedMiB } from '../model/host-memory.ts';
+import { sh } from '../remote/shell.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
 import { CACHE_TIMEOUT } from './oslo/sections.ts';
@@ -70,7 +71,7 @@ function group(ctx: ClusterContext): MemberGroup {
 }
 
 function versionScript(address: string): string {
-  return `printf 'version\\r\\nquit\\r\\n' | timeout 8 socat - TCP:${address}:${PORT} | tr -d '\\r' | grep VERSION`;
+  return sh`printf 'version\\r\\nquit\\r\\n' | timeout 8 socat - TCP:${address}:${PORT} | tr -d '\\r' | grep VERSION`;
 }
 
 function memcachedResources(ctx: HostContext): readonly Resource[] {

@@ -1,5 +1,6 @@
 // The contract of a component: everything about a service in one place, as data.
-// Components never import each other: they contribute (databases, endpoints, ...) and providers read contributions.
+// Components contribute (databases, endpoints, ...) and providers read the contributions. One may import constants and
+// pure helpers of another, but never in a cycle.
 import type { AuthorityContribution } from './authority.ts';
 import type { Backup, NamedBackup } from './backup.ts';
 import type { CephClient } from './ceph.ts';

@@ -1,4 +1,5 @@
-// The one place that deletes or detaches anything in a cloud; the lint rule house/deletes keeps it so.
+// Where TypeScript code deletes or detaches objects of a cloud; the lint rule house/deletes keeps it so. Some host programs
+// delete too, with checks of their own: see "Who deletes cloud objects" in ARCHITECTURE.md.
 // Being in a list proves nothing, since services show an administrator other projects' objects. Each object is read
 // again just before it is deleted, and its own fields must name the expected owner. If they do not, or are missing,
 // the call rejects with NotOwned and nothing has changed.
