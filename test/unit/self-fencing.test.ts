@@ -48,7 +48,9 @@ describe('check', () => {
   });
 
   it('warns of a compute-only host without a BMC', () => {
-    expect(found(withHost(`${CMP1} }`))).toContainEqual(expect.stringMatching(/^warning .*Instances of cmp1 do not/));
+    expect(found(withHost(`${CMP1} }`))).toContainEqual(
+      expect.stringMatching(/^warning .*Instances of cmp1 are not evacuated/),
+    );
   });
 
   it('offers watchdog fencing where BMCs are missing', () => {
@@ -149,7 +151,7 @@ describe('status', () => {
 
   it('reports a stopped device once', () => {
     expect(lines(reply.replace('id="watchdog"', '$& target_role="Stopped"'))).toContain(
-      'fencing: not ready: watchdog is told to stay stopped',
+      'fencing: not ready: watchdog is disabled',
     );
   });
 });
