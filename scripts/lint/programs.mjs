@@ -8,10 +8,6 @@ const NOT_PROGRAMS = ['console/style/console.ts', 'spec/presets/text.ts'];
 
 /** Their programs have yet to be moved. Do not add to this list. */
 const NOT_YET_MOVED = [
-  'components/nova-compute/identity.ts',
-  'components/ovn-central/lost-chassis.ts',
-  'components/pacemaker/watchdog.ts',
-  'components/shared/open-vswitch.ts',
   'lab/delay.ts',
   'lab/golden-scripts.ts',
   'lab/guest-files.ts',
@@ -19,7 +15,6 @@ const NOT_YET_MOVED = [
   'lab/kernel-scripts.ts',
   'lab/kernel-twin-scripts.ts',
   'lab/start-script.ts',
-  'resources/virt-type.ts',
 ];
 
 /** @param {string} file Path below src/. */

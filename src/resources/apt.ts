@@ -1,5 +1,5 @@
 // Where Debian packages come from, as files and a refresh of the package lists when these files changed.
-// Without options nothing is managed and the host keeps its own sources. Source: sources.list(5), apt_preferences(5).
+// Without options nothing is managed and the host keeps its own sources. Source: sources.list(5).
 import { createHash } from 'node:crypto';
 import type { AptOptions } from '../model/cluster.ts';
 import type { Resource } from '../model/resource.ts';
@@ -20,21 +20,6 @@ export function aptSources(options: AptOptions, suite = 'trixie'): readonly Reso
   const stamp = createHash('sha256').update(JSON.stringify(files)).update(firmware).digest('hex');
   const script = `export LC_ALL=C.UTF-8\n${PATIENTLY}\n${firmware}${UPDATE} || { printf '%s\\n' "$out"; exit 100; }\n`;
   return [...files, runOnce({ name: 'apt-update', stamp, script, timeout: LOCK_SECONDS + 300 })];
-}
-
-/** Prefers (or, with a negative priority, refuses) versions of packages. */
-export function aptPin(options: {
-  readonly name: string;
-  /** Package names or patterns, separated by spaces. */
-  readonly packages: string;
-  /** `version 2025.1*`, `release n=trixie-backports`, `origin ""` */
-  readonly pin: string;
-  readonly priority: number;
-}): Resource {
-  return file({
-    path: `/etc/apt/preferences.d/${options.name}`,
-    content: `Package: ${options.packages}\nPin: ${options.pin}\nPin-Priority: ${options.priority}\n`,
-  });
 }
 
 const UPDATE = 'patiently apt-get -q -o APT::Update::Error-Mode=any update';

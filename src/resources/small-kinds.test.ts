@@ -1,6 +1,6 @@
 // Tables for the kinds with little state: kernel settings, commands, host name, firewall table, package sources.
 import { describe, expect, it } from 'vitest';
-import { aptPin, aptSources } from './apt.ts';
+import { aptSources } from './apt.ts';
 import type { FileDesired } from './file.ts';
 import { hostname, hostnameKind } from './hostname.ts';
 import { nftTable, nftablesKind } from './nftables.ts';
@@ -148,13 +148,6 @@ describe('package sources', () => {
     const stamp = (list: ReturnType<typeof aptSources>) =>
       (list.at(-1)?.desired as { stamp: string } | undefined)?.stamp;
     expect(stamp(resources)).not.toBe(stamp(aptSources({ mirror: 'http://other/debian' })));
-  });
-
-  it('are pinned by a preferences file', () => {
-    expect(aptPin({ name: 'ceph', packages: 'ceph*', pin: 'version 18.*', priority: 1001 }).desired).toMatchObject({
-      path: '/etc/apt/preferences.d/ceph',
-      content: 'Package: ceph*\nPin: version 18.*\nPin-Priority: 1001\n',
-    });
   });
 });
 

@@ -2,6 +2,8 @@
 // Emulation is never chosen unasked. Where the spec is silent, a host on KVM stays on it; a new host must run a guest of one
 // sector under KVM, since /dev/kvm can exist and still hang or fail; a host that already emulates does so until KVM works.
 // Source: QEMU's isa-debug-exit device; nova.conf [libvirt] virt_type, cpu_mode.
+import program from '#programs/resources/virt-type.sh';
+import { fill } from '../lib/fill.ts';
 import type { VirtType } from '../model/guest-cpu.ts';
 import type { Difference, Reading, Resource, ResourceId, ResourceKind } from '../model/resource.ts';
 import { USABLE_MODELS } from '../remote/hypervisor.ts';
@@ -132,25 +134,12 @@ kvm:* | qemu:qemu) ;;
 esac`;
 
 /** Sets `answer`: `kvm REASON`, `qemu REASON` or `open REASON`. Only a host that emulates remembers it until its next boot. */
-const PROBE = `answer=
-[ "$configured" != kvm ] || answer='kvm it is configured'
-${sh`if [ "$configured" = qemu ] && [ -r ${RESULT} ]; then IFS= read -r answer <${RESULT} || :; fi`}
-if [ -z "$answer" ]; then
-  qemu=$(command -v qemu-system-x86_64 || :)
-  if [ ! -c /dev/kvm ]; then answer='qemu the host has no /dev/kvm'
-  elif [ -z "$qemu" ]; then answer='open decided when QEMU is installed'
-  else
-    image=$(mktemp)
-    { printf '${BOOT_CODE}'; head -c ${MARK_AT - CODE_LENGTH} /dev/zero; printf '\\125\\252'; head -c 1536 /dev/zero; } >"$image"
-    rc=0
-    timeout -k 2 ${PROBE_SECONDS} "$qemu" -M pc,accel=kvm -m 16 -nodefaults -display none -no-reboot \\
-      -device isa-debug-exit,iobase=0x501,iosize=1 -drive "file=$image,format=raw,if=ide" </dev/null >/dev/null 2>&1 || rc=$?
-    rm -f "$image"
-    case "$rc" in
-    ${GOOD_EXIT}) answer='kvm a guest runs under KVM' ;;
-    124 | 137) answer='qemu a guest under KVM does not come up within ${PROBE_SECONDS} s' ;;
-    *) answer="qemu a guest under KVM fails (exit status $rc)" ;;
-    esac
-  fi
-  case "$configured:$answer" in qemu:qemu*) mkdir -p ${RESULT.slice(0, RESULT.lastIndexOf('/'))}; printf '%s\\n' "$answer" >${RESULT} ;; esac
-fi`;
+const PROBE = fill(program.trimEnd(), {
+  READ_RESULT: sh`if [ "$configured" = qemu ] && [ -r ${RESULT} ]; then IFS= read -r answer <${RESULT} || :; fi`,
+  BOOT_CODE,
+  PADDING: MARK_AT - CODE_LENGTH,
+  PROBE_SECONDS,
+  GOOD_EXIT,
+  RESULT_DIRECTORY: RESULT.slice(0, RESULT.lastIndexOf('/')),
+  RESULT,
+});

@@ -2,6 +2,7 @@
 // without. So the blank host is given the UUID from Nova's API before it is deployed: its instances, its resources in
 // Placement and its aggregates stay those of the same host. Nova also tells whether the old one still reports.
 // Source: nova/virt/node.py (compute_id), Compute API v2.1, "Hypervisors (os-hypervisors)", microversion 2.53.
+import program from '#programs/nova-compute/identity.py';
 import type { ClusterContext } from '../../model/component.ts';
 import type { HostView, Recovery, RecoveryOptions, RecoveryVerdict } from '../../model/recovery.ts';
 import { sh } from '../../remote/shell.ts';
@@ -22,24 +23,7 @@ export interface ComputeEvidence {
 }
 
 /** With the service's own log-in from nova.conf, as on every control host. */
-const ASK = `import sys
-from keystoneauth1 import adapter, loading
-from oslo_config import cfg
-conf = cfg.ConfigOpts()
-loading.register_auth_conf_options(conf, "service_user")
-loading.register_session_conf_options(conf, "service_user")
-conf.register_opt(cfg.StrOpt("region_name"), group="service_user")
-conf(["--config-file=/etc/nova/nova.conf"], project="nova")
-auth = loading.load_auth_from_conf_options(conf, "service_user")
-session = loading.load_session_from_conf_options(conf, "service_user", auth=auth)
-nova = adapter.Adapter(session, service_type="compute", interface="internal",
-                       region_name=conf.service_user.region_name, default_microversion="2.53")
-host = sys.argv[1]
-for node in nova.get("/os-hypervisors/detail").json()["hypervisors"]:
-    if node["service"]["host"] == host:
-        print("node", node["id"], node["state"])
-print("instances", len(nova.get("/servers?all_tenants=1&host=" + host).json()["servers"]))
-`;
+const ASK = program;
 
 export function computeIdentity(ctx: ClusterContext, lost: string): Recovery<ComputeEvidence> {
   const apis = ctx.members('nova').flatMap(({ name }) => (name === lost ? [] : [name]));

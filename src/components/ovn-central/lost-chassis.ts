@@ -2,6 +2,8 @@
 // takes itself for cut off, and gives its gateways up; unless it is the only one there is. So where the southbound database runs,
 // a server that has left the cluster is taken out of it. It enters itself again when it is back.
 // Source: OVN 25.03, controller/ha-chassis.c (ha_chassis_group_is_active); ovn-sbctl(8), crm_node(8)
+import program from '#programs/ovn-central/lost-chassis.sh';
+import { fill } from '../../lib/fill.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
@@ -14,25 +16,7 @@ const PROGRAM = '/usr/local/lib/hastack/ovn-lost-chassis';
 const NOTIFIES = [`unit:${NAME}`];
 
 /** Once for each absence: after a boot a server is back in OVN before it is in the cluster. */
-export const FORGET_LOST = `#!/bin/sh
-# Written by hastack. Argument: the other server.
-forgotten=
-while sleep 2; do
-  [ -S ${localSocket('sb')} ] || { forgotten=; continue; }
-  # A server that still replicates is up. This costs far less than asking Pacemaker.
-  ! grep -qs cs:Connected /proc/drbd || { forgotten=; continue; }
-  members=$(crm_node --partition) || continue
-  case " $members " in
-    *" $1 "*) forgotten= ;;
-    *)
-      # Poll less often while this server takes over.
-      [ -z "$forgotten" ] || { sleep 8; continue; }
-      ovn-sbctl --db=unix:${localSocket('sb')} --timeout=10 --if-exists chassis-del "$1" || continue
-      forgotten=yes
-      echo "$1 has left the cluster: its routers come here" ;;
-  esac
-done
-`;
+export const FORGET_LOST = fill(program, { SOCKET: localSocket('sb') });
 
 export function forgetLostChassis(ctx: HostContext): readonly Resource[] {
   const other = ctx.members('drbd').find(({ name }) => name !== ctx.host.name);

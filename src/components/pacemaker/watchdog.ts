@@ -11,6 +11,7 @@
 // Members of the cluster use theirs only instead of a BMC: self-fencing.ts.
 // Manuals: sbd(8); Pacemaker Explained, "Cluster Options" (stonith-watchdog-timeout), "Fencing Topology"; fence_watchdog(8);
 // systemd.service(5), WatchdogSec
+import program from '#programs/pacemaker/watchdog.sh';
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import { markup } from '../../formats/xml-write.ts';
 import type { Markup } from '../../formats/xml-write.ts';
@@ -37,26 +38,7 @@ export const WATCH_UNIT = 'hastack-cluster-watch';
 export const WATCH_PATH = '/usr/local/lib/hastack/cluster-watch';
 
 /** The cluster counts on a host from its first answer until Pacemaker's daemon there is stopped or started anew on purpose. */
-export const WATCH_SCRIPT = `#!/bin/sh
-# Written by hastack; local changes are overwritten. systemd resets this host unless it is told every minute that all is well.
-daemon() { systemctl show --value --property "$1" pacemaker_remote; }
-has_left() {
-  [ "$(daemon ActiveState)" = inactive ] || { [ "$(daemon InvocationID)" != "$counted" ] && [ "$(daemon NRestarts)" = 0 ]; }
-}
-counted=
-while :; do
-  if timeout -s KILL 10 cibadmin --query --no-children --xpath "/cib[@have-quorum='1']" >/dev/null 2>&1; then
-    counted=$(daemon InvocationID)
-    systemd-notify WATCHDOG=1 STATUS=armed
-  elif [ -z "$counted" ] || has_left; then
-    counted=
-    systemd-notify WATCHDOG=1 'STATUS=waits for the cluster'
-  else
-    echo 'no majority of the cluster answers: this host is reset within a minute'
-  fi
-  sleep 5
-done
-`;
+export const WATCH_SCRIPT = program;
 
 export const WATCH_SERVICE: ConfigTree = {
   Unit: { Description: 'Resets this host when it has lost the cluster', FailureAction: 'reboot-immediate' },

@@ -5,8 +5,10 @@
 // openvswitch module (containers). Tunnels then need their address on a bridge of the switch, so the network that
 // carries them must be for tunnels only. Manual: ovs-vswitchd.conf.db(5), Documentation/howto/userspace-tunneling.
 import conntrackProgram from '#programs/shared/ovs-conntrack.sh';
+import linksProgram from '#programs/shared/open-vswitch-links.sh';
 import type { BridgePort } from '../../facts/way-in.ts';
 import { formatCidr, parseCidr } from '../../lib/cidr.ts';
+import { fill } from '../../lib/fill.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import type { ComponentStep, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -170,37 +172,10 @@ function linksScript(ctx: HostContext): string {
   const links = bridges.flatMap((each) => [each.interface, each.bridge]);
   const closed = closedInterfaces(ctx.cluster, ctx.host).map((name) => sh`no_ipv6 ${name}`);
   const tunnel = datapathOf(ctx) === 'netdev' ? [ctx.interfaceOf('tunnel'), TUNNEL_BRIDGE] : [];
-  return `#!/bin/sh
-# Links of Open vSwitch's bridges, after every start of it. Written by hastack; local changes are overwritten.
-rc=0
-up() {
-  ip -o link show dev "$1" up 2>/dev/null | grep -q . && return 0
-  [ "$mode" = check ] && { rc=1; return 0; }
-  ip link set dev "$1" up || rc=1
-}
-# Otherwise the host has a link-local address on the provider network and follows its router advertisements.
-# An interface with a static address is the operator's.
-no_ipv6() {
-  setting=/proc/sys/net/ipv6/conf/$1/disable_ipv6
-  [ -w "$setting" ] && [ "$(cat "$setting")" = 0 ] || return 0
-  ip -6 -o address show dev "$1" scope global permanent | grep -q . && return 0
-  [ "$mode" != check ] && echo 1 >"$setting" || rc=1
-}
-# The address goes from the interface to the bridge.
-move() {
-  ip -o address show dev "$2" 2>/dev/null | grep -qF " $3 " && ! ip -o address show dev "$1" | grep -qF " $3 " && return 0
-  [ "$mode" = check ] && { rc=1; return 0; }
-  # Never without it: the bridge may be missing.
-  ip address replace "$3" dev "$2" || { rc=1; return 0; }
-  ip address del "$3" dev "$1" 2>/dev/null
-}
-mode=\${1:-set}
-[ "$mode" = no-ipv6 ] && { no_ipv6 "$2"; exit "$rc"; }
-# At its very first start there is no bridge yet.
-[ "$mode" = set ] && bridges=$(ovs-vsctl --timeout=10 list-br) && [ -z "$bridges" ] && exit 0
-${[...closed, ...[...links, ...tunnel].map((name) => sh`up ${name}`)].join('\n')}
-${tunnel.length === 0 ? '' : `${sh`move ${tunnel} ${tunnelAddress(ctx)}`}\n${tunnelRoutes(ctx)}`}exit "$rc"
-`;
+  return fill(linksProgram, {
+    SET_UP: [...closed, ...[...links, ...tunnel].map((name) => sh`up ${name}`)].join('\n'),
+    MOVE_TUNNEL: tunnel.length === 0 ? '' : `${sh`move ${tunnel} ${tunnelAddress(ctx)}`}\n${tunnelRoutes(ctx)}`,
+  });
 }
 
 /**
