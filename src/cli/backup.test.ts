@@ -31,6 +31,7 @@ it('says what a restore destroys before what it does', () => {
     takenAt: '2026-06-01T12:01:00.000Z',
     destroys: ['every row written since'],
     differences: [],
+    notices: ['Retention is on hold.'],
     steps: [{ host: 'ctl1', does: 'stop MariaDB' }],
     continuedFrom: '2026-06-02T00:00:00.000Z',
   });
@@ -41,6 +42,8 @@ it('says what a restore destroys before what it does', () => {
     '  every row written since',
     'It does:',
     '  ctl1: stop MariaDB',
+    'Afterwards:',
+    '  Retention is on hold.',
     '',
   ]);
 });

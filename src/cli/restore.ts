@@ -116,7 +116,7 @@ async function agreed({ flags, world }: Call<RestoreFlags>, plan: RestorePlan): 
 function resultText({ plan, seconds }: RestoreResult): string {
   const done = `restored and healthy after ${formatDuration(seconds)}; \`hastack plan\` says what differs from the spec`;
   const heading = 'These changed after the backup; see "If the cloud has changed" in docs/guide/backup.md:';
-  return [done, ...differenceLines(heading, plan), ''].join('\n');
+  return [done, ...differenceLines(heading, plan), ...plan.notices, ''].join('\n');
 }
 
 function differenceLines(heading: string, { differences }: RestorePlan): readonly string[] {
@@ -132,6 +132,7 @@ export function planText(plan: RestorePlan): string {
     ...destroys.map((what) => `  ${what}`),
     'It does:',
     ...steps.map(({ host, does }) => `  ${host}: ${does}`),
+    ...(plan.notices.length === 0 ? [] : ['Afterwards:', ...plan.notices.map((notice) => `  ${notice}`)]),
     ...differenceLines('The cloud differs from the backup:', plan),
     ...(plan.refused ? ['The restore would be refused because of these differences.'] : []),
     '',

@@ -72,6 +72,16 @@ export interface Backup {
   readonly secrets?: BackupSecrets;
 }
 
+/** What a component needs when the databases are restored, because its own records go back in time. */
+export interface AfterRestore {
+  /** Stopped until the corrections are done. */
+  readonly units: readonly string[];
+  /** A script, run as root on the restored database's host before any service starts. Safe to repeat. */
+  readonly corrections: string;
+  /** What the operator must know or do afterwards. */
+  readonly notice: string;
+}
+
 /** The part of a component. */
 export interface NamedBackup extends Backup {
   readonly name: string;

@@ -2,7 +2,7 @@
 // Components contribute (databases, endpoints, ...) and providers read the contributions. One may import constants and
 // pure helpers of another, but never in a cycle.
 import type { AuthorityContribution } from './authority.ts';
-import type { Backup, NamedBackup } from './backup.ts';
+import type { AfterRestore, Backup, NamedBackup } from './backup.ts';
 import type { CephClient } from './ceph.ts';
 import type { Cluster, Host, NetworkUse, Role } from './cluster.ts';
 import type { Departure, Leaving } from './departure.ts';
@@ -347,6 +347,7 @@ export interface Component {
   readonly hosted?: Hosted;
   /** What of it belongs into a backup of the cluster, and how it is brought back. */
   readonly backup?: (ctx: ClusterContext) => Backup;
+  readonly afterRestore?: AfterRestore;
   /** One rule for the whole component, or one for each of its parts that fails in its own way. */
   readonly failure: (ctx: ClusterContext) => FailureRule | readonly ComponentRule[];
 }

@@ -10,13 +10,16 @@ export interface ScheduledBackups {
   readonly files: Readonly<Partial<Record<BackupFile, string>>>;
   /** `02:00`, in UTC. */
   readonly times: readonly string[];
-  /** restic's `--keep-PERIOD`. */
+  /** restic's `--keep-PERIOD`; `hours` is its `--keep-within`. */
   readonly keep: Readonly<Record<string, number>>;
   /** Names, ids or patterns. */
   readonly projects: readonly string[];
   /** Instances that are restored and booted after each run. */
   readonly proofs: number;
 }
+
+export const RETENTION_HELD =
+  'Retention of scheduled backups is on hold after the restore of the control plane. When you have checked the instances and volumes, run `hastack backups release`.';
 
 export function backupSecret(file: BackupFile): string {
   return `backups/${file}`;
@@ -49,6 +52,10 @@ export interface BackupStatus {
   readonly repository: string;
   readonly running: boolean;
   readonly lastRun: string | null;
+  /** When a restore of the control plane put retention on hold. Absent from hosts that run 0.2.0. */
+  readonly retentionHeldSince?: string | null;
+  /** Why the last run postponed retention. */
+  readonly retentionPostponed?: string | null;
   /** Of the last run as a whole. */
   readonly errors: readonly string[];
   readonly subjects: readonly BackupSubject[];

@@ -1,9 +1,11 @@
 // Scheduled backups as text. Names come from tenants, so everything is made printable.
 import { formatDuration, table } from '../lib/text.ts';
+import { RETENTION_HELD } from '../model/scheduled-backups.ts';
 import type { BackupStatus, BackupSubject, JobResult, ListedBackup } from '../model/scheduled-backups.ts';
 import { printable } from './style.ts';
 
-export function backupStatusText({ repository, running, errors, subjects }: BackupStatus, now: number): string {
+export function backupStatusText(status: BackupStatus, now: number): string {
+  const { repository, running, errors, subjects, retentionHeldSince, retentionPostponed } = status;
   const age = (time: string | null, isOld: boolean): string =>
     `${time === null ? 'never' : `${formatDuration(Math.max(0, (now - Date.parse(time)) / 1000))} ago`}${isOld ? ' (old)' : ''}`;
   const rows = subjects.map((each) => [
@@ -20,6 +22,8 @@ export function backupStatusText({ repository, running, errors, subjects }: Back
     `${repository}${running ? ', a run is under way' : ''}`,
     printableTable([head, ...rows]),
     ...errors.map((error) => printable(`FAILED ${error}`)),
+    ...(retentionHeldSince ? [RETENTION_HELD] : []),
+    ...(retentionPostponed ? [printable(`Retention is tried again every hour: ${retentionPostponed}`)] : []),
   ]);
 }
 

@@ -14,6 +14,7 @@ export function resolveBackups(
   const take = <T>(key: string, given: T | undefined, value: T): T =>
     defaults.take(['backups', key], given, { value, why: WHY[key] ?? '' });
   const {
+    hours = 48,
     last = 1,
     daily = 0,
     weekly = 0,
@@ -24,7 +25,7 @@ export function resolveBackups(
     repository: asked.repository,
     files: Object.fromEntries(files),
     times: take('times', asked.times, ['02:00']),
-    keep: { last: Math.max(1, last), daily, weekly, monthly },
+    keep: { hours, last: Math.max(1, last), daily, weekly, monthly },
     projects: take('projects', asked.projects, ['*']),
     proofs: take('proofs', asked.proofs, 3),
   };

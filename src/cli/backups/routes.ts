@@ -2,6 +2,7 @@
 import { commandMap } from '../help.ts';
 import { proveCommand, runCommand } from './jobs.ts';
 import { listCommand, statusCommand } from './look.ts';
+import { releaseCommand } from './release.ts';
 import { restoreCommand } from './restore.ts';
 
 export const backupsRoutes = commandMap({
@@ -13,6 +14,7 @@ export const backupsRoutes = commandMap({
       run: runCommand,
       prove: proveCommand,
       restore: restoreCommand,
+      release: releaseCommand,
     },
   },
 });

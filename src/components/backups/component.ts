@@ -1,11 +1,13 @@
 // Decision 57: scheduled backups of instances, volumes and the control plane into a restic repository.
 // Every control host looks once a minute whether a run is due; a lease in the database lets one of them do it.
 // Manual: systemd.timer(5), https://restic.readthedocs.io/en/v0.18.0/
+import afterRestore from '#programs/backups/after-restore.sh';
 import type { ConfigTree } from '../../formats/config-tree.ts';
+import { fill } from '../../lib/fill.ts';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
-import { BACKUP_FILES, backupSecret } from '../../model/scheduled-backups.ts';
+import { BACKUP_FILES, RETENTION_HELD, backupSecret } from '../../model/scheduled-backups.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { directory, file } from '../../resources/file.ts';
 import { runOnce } from '../../resources/run.ts';
@@ -44,6 +46,11 @@ export default component({
   // Advisory: a repository that is down must not stop `apply` or maintenance.
   health: () => [{ name: 'Backups are current', script: `${SCHEDULER} health`, advisory: true }],
   departure: schedulerDeparture,
+  afterRestore: {
+    units: [TIMER, `${NAME}.service`],
+    corrections: fill(afterRestore, { DATABASE: ACCOUNT }),
+    notice: RETENTION_HELD,
+  },
   // Users do not notice its failure.
   failure: () => [],
 });

@@ -22,9 +22,9 @@ export function quietUnits({ cluster, deployed }: ContextInput): QuietUnits {
     const whole = component.writesAsRoot === true;
     if (!whole && !users.has(component.id)) continue;
     const service = component.service ?? component.id;
-    const own = (component.units ?? []).filter(
-      (unit) => (whole || new RegExp(`^${service}[-.]`).test(unit)) && !moving.has(unit),
-    );
+    const own = (component.units ?? [])
+      .filter((unit) => (whole || new RegExp(`^${service}[-.]`).test(unit)) && !moving.has(unit))
+      .concat(component.afterRestore?.units ?? []);
     for (const { name } of own.length === 0 ? [] : hosts) units.set(name, [...(units.get(name) ?? []), ...own]);
   }
   return units;

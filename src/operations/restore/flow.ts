@@ -34,6 +34,8 @@ export interface RestorePlan {
   readonly destroys: readonly string[];
   /** What happened to instances and volumes since the backup. */
   readonly differences: readonly Difference[];
+  /** What the operator must know or do afterwards. */
+  readonly notices: readonly string[];
   /** Present when these differences keep the restore from running. */
   readonly refused?: true;
   readonly steps: readonly Pick<MemberStep, 'host' | 'does'>[];
@@ -94,7 +96,7 @@ export async function restoreFlow(input: RunInput, options: RestoreOptions): Pro
 interface Prepared {
   readonly restoring: Restoring;
   readonly attempt: RestoreAttempt;
-  readonly plan: Omit<RestorePlan, 'differences'>;
+  readonly plan: Omit<RestorePlan, 'differences' | 'notices'>;
 }
 
 interface Opened {
@@ -162,8 +164,16 @@ interface Acting {
 async function act({ run, tools, connections, options }: Acting, prepared: Prepared): Promise<RestoreResult> {
   const { restoring, attempt } = prepared;
   const ctx = clusterContext(run.context);
-  const { differences, refusal, gate } = await checkCloud(tools, { ctx, restoring, accept: options.acceptDifferences });
-  const plan: RestorePlan = { ...prepared.plan, differences, ...(refusal === undefined ? {} : { refused: true }) };
+  const afterRestore = run.context.deployed.flatMap(({ component }) => component.afterRestore ?? []);
+  const accept = options.acceptDifferences;
+  const { differences, refusal, gate } = await checkCloud(tools, { ctx, restoring, accept, afterRestore });
+  const notices = gate === undefined ? [] : afterRestore.map(({ notice }) => notice);
+  const plan: RestorePlan = {
+    ...prepared.plan,
+    differences,
+    notices,
+    ...(refusal === undefined ? {} : { refused: true }),
+  };
   const seconds = (): number => (tools.clock.monotonic() - run.started) / 1000;
   if (options.dryRun) return { state: 'dry-run', plan, steps: [], seconds: seconds() };
   // An interrupted attempt may have stopped the services: the gate starts them before it refuses.

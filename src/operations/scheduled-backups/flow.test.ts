@@ -45,6 +45,13 @@ it('exits 5 while another host works', async () => {
   await expect(follow(['inactive\n{"error":"ctl3","busy":true}\n'])).rejects.toMatchObject({ code: 'lock-held' });
 });
 
+it('says how to release retention, and why it was postponed', () => {
+  const status = { repository: '/mnt', running: false, lastRun: null, errors: [], subjects: [] };
+  expect(backupStatusText(status, 0)).not.toMatch(/retention/i);
+  expect(backupStatusText({ ...status, retentionHeldSince: '2026-01-01T07:00:00Z' }, 0)).toContain('backups release');
+  expect(backupStatusText({ ...status, retentionPostponed: 'it is locked' }, 0)).toContain('it is locked');
+});
+
 it("shows ages and gaps, and no tenant's escape sequence", () => {
   const subjects = [subject({ name: 'a\u001B[2J' }), subject({ backedUp: null, notCovered: 'it is shelved' })];
   const status = { repository: '/mnt', running: false, lastRun: null, errors: [], subjects };

@@ -26,6 +26,11 @@ export async function backupListFlow(input: RunInput): Promise<{ readonly backup
   return onScheduler(input, async (session) => ask(input, session, 'list'));
 }
 
+/** `released`: retention was on hold. */
+export async function backupReleaseFlow(input: RunInput): Promise<{ readonly released: boolean }> {
+  return onScheduler(input, async (session) => ask(input, session, 'release'));
+}
+
 export async function backupJobFlow(input: RunInput, { command, request, say }: BackupJob): Promise<JobResult> {
   const unit = `${NAME}-${command}-${Buffer.from(input.random(4)).toString('hex')}`;
   const log = `/var/lib/${NAME}/${unit}.log`;

@@ -53,13 +53,16 @@ export const backups = z
       .meta({ title: 'a list of times of day', examples: ["['02:00', '14:00']"] }),
     keep: z
       .strictObject({
+        hours: kept('Hours for which every backup is kept; 48 unless given, also beside other keys.', 48),
         last: kept('The newest backups. One is always kept.', 3),
         daily: kept('Days of which the last backup is kept.', 7),
         weekly: kept('Weeks of which the last backup is kept.', 4),
         monthly: kept('Months of which the last backup is kept.', 6),
       })
       .optional()
-      .describe('Retention, for each instance and volume; 7 daily, 4 weekly and 6 monthly backups unless given.')
+      .describe(
+        'Retention, for each instance and volume; all backups of 48 hours, 7 daily, 4 weekly and 6 monthly ones unless given.',
+      )
       .meta({ title: 'numbers of backups', examples: ['{ daily: 14, weekly: 8 }'] }),
     projects: z
       .array(value.label)

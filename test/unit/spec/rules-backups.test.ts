@@ -61,7 +61,15 @@ it.each(['vault', 'vault:8000', '[2001:db8::1]:8000'])('accepts an @ in a path o
 
 it('always keeps one backup', () => {
   const { backups: read } = requireCluster(checkSpec(GOOD + backups(REST, '  keep: { last: 0 }\n'), 'a.yaml'));
-  expect(read?.keep).toEqual({ last: 1, daily: 0, weekly: 0, monthly: 0 });
+  expect(read?.keep).toEqual({ hours: 48, last: 1, daily: 0, weekly: 0, monthly: 0 });
+});
+
+it.each([
+  ['', 48],
+  ['  keep: { daily: 3 }\n', 48],
+  ['  keep: { hours: 0 }\n', 0],
+])('keeps every backup of two days unless told otherwise: %j', (keep, hours) => {
+  expect(requireCluster(checkSpec(GOOD + backups(REST, keep), 'a.yaml')).backups?.keep).toMatchObject({ hours });
 });
 
 function worldWith(texts: Readonly<Record<string, string>>): Pick<World, 'files' | 'clock'> {

@@ -70,21 +70,23 @@ class Catalog:
                     raise Failure(f"backup {manifest['backup']} is damaged: its layer {layer} is missing")
         return manifest
 
-    def expire(self, cloud: str, keep: dict[str, int], proven: set[str]) -> int:
+    def expire(self, clouds: list[str], keep: dict[str, int], proven: set[str]) -> int:
         """Removes backups of this cloud only, then the layers that no backup uses. Returns the number of backups.
 
         restic's policy counts only periods with a backup, so failures never push out the last one.
         """
-        mine = f"hastack,format={FORMAT},cloud={quote(cloud, safe='')}"
-        kinds = [f"--tag={mine},kind={kind}" for kind in ("instance", "volume", "control-plane")]
-        policy = [f"--keep-{period}={count}" for period, count in keep.items()]
+        kinds = [f"--tag=hastack,format={FORMAT},cloud={quote(cloud, safe='')},kind={kind}"
+                 for cloud in clouds for kind in ("instance", "volume", "control-plane")]
+        # Counted back from a subject's newest backup, so it covers at least as many hours before now.
+        policy = [f"--keep-within={count}h" if period == "hours" else f"--keep-{period}={count}"
+                  for period, count in keep.items() if count]
         groups = self.repository.restic("forget", "--dry-run", "--no-lock", "--json", "--group-by=paths", *kinds,
                                         *policy)
         old = {each["id"] for group in json.loads(groups or "[]") or [] for each in group["remove"] or []}
         gone = [each for each in self.backups if each.snapshot["id"] in old and each.tag("backup") not in proven]
         used = {layer for backup in self.backups if backup not in gone for layer in backup.all("uses")}
         unused = [entry for layer, entry in self.layers.items()
-                  if layer not in used and entry.tag("cloud") == cloud and entry.tag("format") == str(FORMAT)]
+                  if layer not in used and entry.tag("cloud") in clouds and entry.tag("format") == str(FORMAT)]
         # Manifests first: a kill in between leaves only unused layers.
         for entries in (gone, unused):
             for start in range(0, len(entries), 500):

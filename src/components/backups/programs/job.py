@@ -15,12 +15,16 @@ from proof import prove
 from records import Records
 from repository import LOCKED, Repository, RepositoryFailure
 from restore import clean_up
-from settings import Failure, Json, Settings, log
+from settings import Failure, Json, Settings, iso, log
 from take import Taker
 
 LANE = "backup"
 CONTROL_PLANE = "control-plane"
 RETRY_SECONDS = 3600
+# A run that an outage of the repository has ended is repeated sooner, at first.
+OUTAGE_RETRY_SECONDS, OUTAGE_RETRIES = 180, 3
+# Retention that was postponed for longer is an error: the repository fills up.
+POSTPONED_SECONDS = 36 * 3600
 EXPECTED = (Failure, OSError, subprocess.TimeoutExpired)
 
 
@@ -30,13 +34,14 @@ class Job:
     def __init__(self, settings: Settings, records: Records, since: float) -> None:
         self.settings, self.records, self.since = settings, records, since
         self.repository, self.cloud = Repository(settings), Cloud(settings)
-        self.cloud_id = records.get("cloud")["id"]
-        self.is_open = False
+        self.cloud_id = records.cloud_ids()[0]
+        self.is_open = self.had_outage = False
         self.errors: list[str] = []
         self.failed: list[str] = []
 
     def run(self, proofs: int) -> list[str]:
         """Returns all errors."""
+        last = self.records.get("run")
         # If this process dies, another host goes on.
         self.records.update("run", host=self.settings.host.name, started=time.time(), finished=None,
                             since=self.since, retryAt=time.time() + 60)
@@ -53,13 +58,25 @@ class Job:
             if inventory:
                 self.instances([each for each in inventory.subjects if not each.not_covered])
                 self.prove(self.due_proofs(proofs))
+        postponed = None
         if self.is_open:
             if inventory:
                 self.sweep(inventory.images)
-            self.expire()
+            with self.noting("retention"):
+                postponed = self.expire()
+        return self.finish(last, postponed)
+
+    def finish(self, last: Json, postponed: str | None) -> list[str]:
+        """`last` is the record of the run before."""
+        now = time.time()
+        postponed_since = postponed and (last.get("postponedSince") or now)
+        if postponed_since and now - postponed_since > POSTPONED_SECONDS:
+            self.errors.append(f"retention has been postponed since {iso(postponed_since)}: {postponed}")
+        outages = 1 + (last.get("outages", 0) if last.get("since") == self.since else 0) if self.had_outage else 0
+        delay = OUTAGE_RETRY_SECONDS if 0 < outages <= OUTAGE_RETRIES else RETRY_SECONDS
         errors = self.errors + self.failed
-        self.records.update("run", finished=time.time(), errors=self.errors,
-                            retryAt=time.time() + RETRY_SECONDS if errors else None)
+        self.records.update("run", finished=now, errors=self.errors, outages=outages, postponed=postponed,
+                            postponedSince=postponed_since, retryAt=now + delay if errors or postponed else None)
         return errors
 
     @contextmanager
@@ -67,6 +84,7 @@ class Job:
         try:
             yield
         except Exception as failure:
+            self.had_outage |= isinstance(failure, RepositoryFailure) and failure.is_outage
             self.errors.append(f"{what}: {reason_of(failure)}")
             log(f"FAILED {self.errors[-1]}")
 
@@ -96,7 +114,7 @@ class Job:
         if self.is_done(self.records.get(name)):
             return
         with self.about(CONTROL_PLANE, "control plane"):
-            # Restoring such a database would make the finished restore look abandoned, and it would be removed.
+            # Such a database would describe half-restored objects.
             if self.records.get("pending/restore"):
                 raise Failure("it waits for the end of a restore")
             started = time.time()
@@ -138,13 +156,13 @@ class Job:
 
     def instances(self, subjects: list[Subject]) -> None:
         catalog, known = Catalog(self.repository), self.records.under("subject")
-        # The longest unprotected first, in case the run does not get to its end.
-        for subject in sorted(subjects, key=lambda each: known[each.id].get("backedUp") or 0):
+        for subject in sorted(subjects, key=lambda each: turn_of(known[each.id])):
             record = known[subject.id]
             if self.is_done(record):
                 continue
             with self.about(subject.id, label_of(subject)):
                 started = time.time()
+                self.records.update(f"subject/{subject.id}", tried=started)
                 # Not on top of a chain that could not be restored.
                 full = bool(record.get("proofError")) and record["triedBackup"] == record["backup"]
                 try:
@@ -176,6 +194,8 @@ class Job:
     def prove(self, instances: list[str]) -> list[str]:
         """Returns the failures. They stay on record until a proof succeeds; the run is not repeated for them."""
         catalog, failures = Catalog(self.repository), []
+        if instances:
+            self.repository.lock_reads()
         for uuid in instances:
             name = f"subject/{uuid}"
             record = self.records.get(name)
@@ -194,19 +214,36 @@ class Job:
                 log(f"FAILED {failures[-1]}")
         return failures
 
-    def expire(self) -> None:
+    def expire(self) -> str | None:
+        """Returns why it has to be tried again."""
+        if self.records.get("hold"):
+            log("retention is on hold until `hastack backups release`")
+            return None
         if self.records.holder("restore"):
-            return log("retention waits for the next run: a restore is reading")
+            return postpone("a restore is reading")
         proven = {record.get("provenBackup", "") for record in self.records.under("subject").values()}
-        with self.noting("retention"):
-            try:
-                # The layers of a manifest that cannot be read just now would look unused.
-                catalog = Catalog(self.repository, complete=True)
-                log(f"retention removed {catalog.expire(self.cloud_id, self.settings.keep, proven)} backups")
-            except RepositoryFailure as failure:
-                if failure.code != LOCKED:
-                    raise
-                log("retention waits for the next run: the repository is locked")
+        try:
+            # The layers of a manifest that cannot be read just now would look unused.
+            catalog = Catalog(self.repository, complete=True)
+            # Locks may have become stale since the run began.
+            self.repository.restic("unlock")
+            log(f"retention removed {catalog.expire(self.records.cloud_ids(), self.settings.keep, proven)} backups")
+        except RepositoryFailure as failure:
+            if failure.code != LOCKED:
+                raise
+            return postpone(str(failure))
+        return None
+
+
+def postpone(reason: str) -> str:
+    log(f"retention is postponed: {reason}")
+    return reason
+
+
+def turn_of(record: Json) -> tuple[float, float]:
+    """The longest unprotected first. What failed goes last, or a disk that always ends the run would block the rest."""
+    backed_up, tried = record.get("backedUp") or 0, record.get("tried", 0)
+    return tried if tried > backed_up else 0, backed_up
 
 
 def reason_of(failure: Exception) -> str:

@@ -18,6 +18,9 @@ RETRY_SECONDS = 45
 TABLES = ["leases (name VARCHAR(64) PRIMARY KEY, holder VARCHAR(255) NOT NULL, ends BIGINT NOT NULL)",
           "records (name VARCHAR(128) PRIMARY KEY, value MEDIUMTEXT NOT NULL)"]
 
+# after-restore.sh appends it to the cloud's id.
+RESTORED = "-restored"
+
 
 class Busy(Failure):
     pass
@@ -49,6 +52,11 @@ class Records:
             self.sql(f"CREATE TABLE IF NOT EXISTS {table}")
         cloud = {"id": f"{self.settings.cluster}-{secrets.token_hex(4)}", "since": time.time()}
         self.sql("INSERT IGNORE INTO records VALUES ('cloud', %s)", json.dumps(cloud))
+
+    def cloud_ids(self) -> list[str]:
+        """The id for new backups, then the one that 0.2.0 uses after a restore of the control plane."""
+        own = self.get("cloud")["id"].removesuffix(RESTORED)
+        return [own, own + RESTORED]
 
     def get(self, name: str) -> Json:
         return next((json.loads(row[0]) for row in self.sql("SELECT value FROM records WHERE name = %s", name)), {})

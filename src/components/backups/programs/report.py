@@ -16,6 +16,7 @@ OLD_PROOF = 35 * 86400
 def status(settings: Settings, records: Records) -> Json:
     since, run, now = records.get("cloud")["since"], records.get("run"), time.time()
     known: dict[str, Json] = {"control-plane": {}, **records.under("subject")}
+    hold = records.get("hold")
     is_running = bool(records.holder("backup"))
     errors = list(run.get("errors", []))
     if run and not run["finished"] and not is_running:
@@ -36,7 +37,8 @@ def status(settings: Settings, records: Records) -> Json:
     subjects = sorted((subject(*each) for each in known.items()),
                       key=lambda each: (each["project"] or "", each["name"]))
     return {"repository": settings.repository, "running": is_running, "errors": errors, "subjects": subjects,
-            "lastRun": run.get("finished") and iso(run["finished"]) or None}
+            "lastRun": run.get("finished") and iso(run["finished"]) or None,
+            "retentionHeldSince": iso(hold["since"]) if hold else None, "retentionPostponed": run.get("postponed")}
 
 
 def counts(found: Json) -> dict[str, int]:
@@ -55,12 +57,14 @@ def health(found: Json) -> tuple[bool, str]:
     said = reasons[:1] + [f"{number} {what}" for number, what in (
         (len(reasons[1:]), "more errors"), (count["old"], "backups are older than 36 hours"),
         (count["proof_old"], "proofs are older than 35 days")) if number]
+    if found["retentionHeldSince"]:
+        said.insert(0, "retention is on hold after a restore of the control plane, until `hastack backups release`")
     if said:
         return False, f"{'; '.join(said)}. See `hastack backups status`"
     times = [each["backedUp"] for each in subjects if each["backedUp"] and not each["notCovered"]]
     if not times:
         return True, "the first run is still to come"
-    return True, (f"{len(times)} backed up, the oldest at {min(times)}; "
+    return True, (f"last backup at {max(times)}; {len(times)} backed up, the oldest at {min(times)}; "
                   f"{sum(bool(each['proven']) for each in subjects)} proven; {count['not_covered']} not covered")
 
 

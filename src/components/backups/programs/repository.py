@@ -2,7 +2,9 @@
 import json
 import os
 import re
+import secrets
 import signal
+import socket
 import subprocess
 import tempfile
 import time
@@ -11,11 +13,16 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO, Any
 
-from settings import Failure, Json, Settings, last_line
+from settings import Failure, Json, Settings, last_line, log
 
 MISSING, LOCKED, WRONG_KEY = 10, 11, 12
-# restic would retry a failing request for 15 minutes, for every disk anew.
-PATIENCE = 60
+# restic retries a failing request for 15 minutes, at most 90 s apart. This outlasts an outage of 5 minutes.
+PATIENCE = 600
+# For the first request, which an operator may be waiting for, and for errors that are no outage.
+SHORT_PATIENCE = 60
+NO_OUTAGE = re.compile(r"\((?:4\d\d|507)\)|no space left|quota|read-only|certificate|verification failed", re.I)
+# A prune of another cloud, or the lock of a dead host, which is stale after 30 minutes.
+LOCK_PATIENCE = 3600
 WATCH_SECONDS = 2
 # After this, as on a full disk, restic 0.18.0 reads no more and waits forever for its exporter to end.
 GAVE_UP = re.compile(r"^Save\(<data/\w+>\) failed: (.*)", re.MULTILINE)
@@ -30,6 +37,10 @@ class RepositoryFailure(Failure):
         super().__init__(message)
         self.code = code
 
+    @property
+    def is_outage(self) -> bool:
+        return self.code == 1 and not NO_OUTAGE.search(str(self).partition(" is not usable: ")[2])
+
 
 class Repository:
     def __init__(self, settings: Settings) -> None:
@@ -37,6 +48,7 @@ class Repository:
         self.environment = {"PATH": os.environ["PATH"], "RESTIC_REPOSITORY": settings.repository,
                             "RESTIC_CACHE_DIR": f"{settings.work}/cache", "TZ": "UTC",
                             **json.loads(settings.credentials)}
+        self.locks_reads = False
 
     def open(self, may_create: bool = False) -> None:
         """`may_create` only the first time: a repository that has vanished must not be replaced silently."""
@@ -44,13 +56,26 @@ class Repository:
         if location.startswith("/") and not is_mounted(Path(location)):
             raise RepositoryFailure(f"{location} is on this host's own system disk: mount the storage there")
         try:
-            self.restic("cat", "config", "--no-lock", seconds=2 * PATIENCE)
+            self.probe("--no-lock")
         except RepositoryFailure as failure:
             if failure.code != MISSING or not may_create:
                 raise
             self.restic("init")
         # Only the locks of dead processes.
         self.restic("unlock")
+
+    def probe(self, *options: str) -> None:
+        patience = min(PATIENCE, SHORT_PATIENCE)
+        self.restic("cat", "config", *options, seconds=2 * patience, patience=patience)
+
+    def lock_reads(self) -> None:
+        """Without a lock, a prune can repack what a restore is about to read. A full repository takes no lock."""
+        try:
+            self.probe()
+        except RepositoryFailure as failure:
+            if failure.code != LOCKED:
+                return log(f"reading without a lock: {failure}")
+        self.locks_reads = True
 
     def snapshots(self, complete: bool = False) -> list[Json]:
         """`complete`: fails unless all of them can be read. restic leaves out the others, and exits with 0."""
@@ -63,13 +88,12 @@ class Repository:
 
     def backup(self, tags: list[str], words: list[str], **options: Any) -> Json:
         """Without --force restic would load every snapshot to find a parent, and fail if one is damaged."""
-        output = self.restic("backup", "--force", "--json", "--quiet", "--retry-lock=30m",
-                             f"--host={self.settings.cluster}", f"--tag={','.join(['hastack', *tags])}", *words,
-                             **options)
+        output = self.when_unlocked("backup", "--force", "--json", "--quiet", f"--host={self.settings.cluster}",
+                                    f"--tag={','.join(['hastack', *tags])}", *words, **options)
         return dict(json.loads(last_line(output)))
 
     def text(self, snapshot: Json) -> str:
-        return self.restic("dump", "--no-lock", snapshot["id"], snapshot["paths"][0])
+        return self.dump(snapshot)
 
     def send(self, snapshot: Json, command: list[str], watch: Watch | None = None) -> None:
         """Pipes the snapshot's file into the command. restic checks every block against its hash."""
@@ -77,7 +101,7 @@ class Repository:
             taker = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=errors, stderr=errors)
             assert taker.stdin is not None
             try:
-                self.restic("dump", "--no-lock", snapshot["id"], snapshot["paths"][0], output=taker.stdin, watch=watch)
+                self.dump(snapshot, output=taker.stdin, watch=watch)
                 taker.stdin.close()
                 taker.wait()
             finally:
@@ -90,14 +114,47 @@ class Repository:
                     errors.seek(0)
                     raise Failure(last_line(errors.read()))
 
-    def restic(self, *words: str, seconds: float = float("inf"), watch: Watch | None = None,
-               output: IO[bytes] | None = None, directory: Path | None = None, fatal: tuple[str, ...] = ()) -> str:
-        with tempfile.TemporaryFile("w+") as out, tempfile.NamedTemporaryFile("a") as errors:
-            process = subprocess.Popen(["restic", *self.settings.restic_options, *words], env=self.environment,
-                                       stdin=subprocess.DEVNULL, stdout=output or out, stderr=errors, cwd=directory,
-                                       process_group=0)
+    def dump(self, snapshot: Json, **options: Any) -> str:
+        lock = [] if self.locks_reads else ["--no-lock"]
+        # Without --quiet, restic's notice about a locked repository would become part of the disk.
+        return self.when_unlocked("dump", "--quiet", *lock, snapshot["id"], snapshot["paths"][0], **options)
+
+    def when_unlocked(self, *words: str, **options: Any) -> str:
+        """Not --retry-lock, which would wait in vain for the lock of a dead host."""
+        started, is_logged = time.monotonic(), False
+        while True:
             try:
-                self.wait(process, Path(errors.name), seconds, watch)
+                return self.restic(*words, **options)
+            except RepositoryFailure as failure:
+                waited = time.monotonic() - started
+                if failure.code != LOCKED or waited > LOCK_PATIENCE:
+                    raise
+                if not is_logged:
+                    log(f"waiting: {failure}")
+                is_logged = True
+            # Each attempt derives the key twice, which takes a second of CPU.
+            for _ in range(1 + min(int(waited / 10), 15)):
+                time.sleep(WATCH_SECONDS)
+                if watch := options.get("watch"):
+                    watch()
+            self.restic("unlock")
+
+    def command(self, words: tuple[str, ...]) -> list[str]:
+        """restic takes a lock for stale if it has this host's name and no such process is here. Another cloud may
+        have a host of the same name, so restic gets a name of its own."""
+        command = ["restic", *self.settings.restic_options, *words]
+        if "--no-lock" in words:
+            return command
+        return ["unshare", "--uts", "sh", "-c", 'hostname "$0" && exec "$@"', lock_name(self.settings.work), *command]
+
+    def restic(self, *words: str, seconds: float = float("inf"), patience: float | None = None,
+               watch: Watch | None = None, output: IO[bytes] | None = None, directory: Path | None = None,
+               fatal: tuple[str, ...] = ()) -> str:
+        with tempfile.TemporaryFile("w+") as out, tempfile.NamedTemporaryFile("a") as errors:
+            process = subprocess.Popen(self.command(words), env=self.environment, stdin=subprocess.DEVNULL,
+                                       stdout=output or out, stderr=errors, cwd=directory, process_group=0)
+            try:
+                self.wait(process, Path(errors.name), seconds, patience or PATIENCE, watch)
             finally:
                 stop(process)
             said = Path(errors.name).read_text(errors="replace")
@@ -108,7 +165,8 @@ class Repository:
             out.seek(0)
             return out.read()
 
-    def wait(self, process: "subprocess.Popen[bytes]", errors: Path, seconds: float, watch: Watch | None) -> None:
+    def wait(self, process: "subprocess.Popen[bytes]", errors: Path, seconds: float, patience: float,
+             watch: Watch | None) -> None:
         started = well = time.monotonic()
         while True:
             with suppress(subprocess.TimeoutExpired):
@@ -123,7 +181,8 @@ class Repository:
                 raise self.failure(MISSING, text)
             if ", retrying after " not in said:
                 well = now
-            if now - well > PATIENCE or now - started > seconds:
+            limit = min(patience, SHORT_PATIENCE) if NO_OUTAGE.search(said) else patience
+            if now - well > limit or now - started > seconds:
                 reason = said.split(", retrying after ")[-1].split(": ", 1)[-1] if well != now else "no answer"
                 raise RepositoryFailure(f"the repository {self.settings.repository} is not usable: {reason}")
             if watch:
@@ -136,6 +195,9 @@ class Repository:
             return RepositoryFailure(f"the file of backups.key does not hold the key of {location}", code)
         if code == MISSING:
             return RepositoryFailure(f"there is no repository at {location}; `restic init` makes an empty one", code)
+        if code == LOCKED:
+            holder = re.search(r"locked (?:exclusively )?(by PID \d+ on \S+)", errors)
+            return RepositoryFailure(f"the repository {location} is locked {holder[1] if holder else ''}".strip(), code)
         if any("command failed" in line for line in lines):
             said = [line.split(": ", 1)[1] for line in lines if line.startswith("subprocess ")]
             return Failure(f"the disk could not be read: {said[-1] if said else lines[-1]}")
@@ -144,6 +206,16 @@ class Repository:
             # restic only knows that ssh has ended.
             fatal = next((line.split(": ", 1)[1] for line in lines[::-1] if line.startswith("subprocess ssh: ")), fatal)
         return RepositoryFailure(f"the repository {location} is not usable: {fatal.removeprefix('Fatal: ')}", code)
+
+
+def lock_name(work: str) -> str:
+    """Kept on disk, so that this host knows the locks of its own dead processes."""
+    link = Path(work) / "lock-name"
+    link.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    # A symbolic link is created with its content, and only once.
+    with suppress(FileExistsError):
+        link.symlink_to(f"{socket.gethostname().split('.')[0][:50]}-{secrets.token_hex(6)}")
+    return str(link.readlink())
 
 
 def message_of(line: str) -> str:

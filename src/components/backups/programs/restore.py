@@ -28,6 +28,8 @@ class Workplace:
         self.project, self.mark = pending["project"], pending["mark"]
         self.tenant = Cloud(admin.settings, self.project)
         self.key_name = f"restored-{self.mark[-8:]}"
+        # Why close() has left marked objects behind.
+        self.failure: Failure | None = None
         [member] = admin.all("identity", "/roles", name="member")
         self.role = f"/projects/{self.project}/users/{admin.me()[0]}/roles/{member['id']}"
 
@@ -45,6 +47,7 @@ class Workplace:
             # After an outage the next run tries again. An object that is stuck must not block all later restores.
             if isinstance(failure, Refused) and failure.status >= 500:
                 raise
+            self.failure = failure
             log(f"{failure}; look for the property {UNFINISHED} in the project {self.project}")
         self.admin.delete("compute", f"/os-keypairs/{self.key_name}")
         self.admin.delete("identity", self.role)

@@ -2,6 +2,7 @@
 from catalog import Catalog
 from choice import Choice, choose
 from cloud import Cloud
+from inventory import UNFINISHED
 from records import Records
 from repository import Repository, RepositoryFailure
 from restore import RESTORED_FROM, Restorer, clean_up, workplace
@@ -17,6 +18,7 @@ def restore(settings: Settings, request: Json) -> Json:
     with records.lease(LANE):
         clean_up(admin, records, LANE)
         repository.open()
+        repository.lock_reads()
         catalog = Catalog(repository)
         choices, left_out = choose(catalog.backups, request)
         into = request.get("into") and find_project(admin, request["into"])
@@ -47,10 +49,15 @@ def restore_one(admin: Cloud, records: Records, catalog: Catalog, choice: Choice
     suffix = SUFFIX if exists else ""
     name = (name or (old["name"] or old["id"]) + suffix)[:255]
     result = {"kind": kind, "name": name, "project": project, "backup": manifest["backup"]}
-    for each in others:
-        if each["name"] == name and each.get("metadata", {}).get(RESTORED_FROM) == manifest["backup"]:
+    copies = [each for each in others
+              if each["name"] == name and each.get("metadata", {}).get(RESTORED_FROM) == manifest["backup"]]
+    for each in copies:
+        if UNFINISHED not in each["metadata"]:
             log(f"the {kind} {name} has been restored from this backup before; --name makes another copy")
             return {**result, "id": each["id"], "started": False}
+    if copies:
+        raise Failure(f"the {kind} {name} ({copies[0]['id']}) is left from a restore that did not finish, and its data "
+                      "may be incomplete; delete it, or make another copy with --name")
     log(f"restoring the {kind} {old['name'] or old['id']} of {iso(choice.backup.time)} as {name}")
     # Two copies of a server on one network would do its work twice.
     start = not disk and manifest["server"]["running"] and not exists
@@ -58,4 +65,6 @@ def restore_one(admin: Cloud, records: Records, catalog: Catalog, choice: Choice
         restorer = Restorer(place, catalog, manifest)
         new = restorer.volume(disk, name) if disk else restorer.instance(name, restorer.ports(), suffix)["id"]
         records.update(place.record, complete=True, start=start)
+    if place.failure:
+        raise Failure(f"the {kind} {name} ({new}) was written, but could not be handed over: {place.failure}")
     return {**result, "id": new, "started": start}

@@ -4,7 +4,7 @@ setup     creates the tables
 tick      writes the metrics, and starts the unit that runs `due` if there is work
 due       does what the schedule asks for, unless another host does
 health    prints one line, and fails if something needs attention
-status, list, run, prove, restore     print their result, or {"error"}, as JSON on the last line
+status, list, run, prove, restore, release     print their result, or {"error"}, as JSON on the last line
 """
 import json
 import os
@@ -102,9 +102,16 @@ def list_backups(settings: Settings, _: Json) -> Json:
     return {"backups": [report.listed(each) for each in Catalog(repository).backups]}
 
 
+def release(settings: Settings, _: Json) -> Json:
+    records = Records(settings)
+    was_held = bool(records.get("hold"))
+    records.remove("hold")
+    return {"released": was_held}
+
+
 REQUESTS: dict[str, Callable[[Settings, Json], Json]] = {
     "status": lambda settings, _: report.status(settings, Records(settings, patience=0)),
-    "list": list_backups, "run": run_now, "prove": prove, "restore": restore,
+    "list": list_backups, "run": run_now, "prove": prove, "restore": restore, "release": release,
 }
 
 

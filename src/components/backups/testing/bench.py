@@ -133,7 +133,7 @@ class Bench(unittest.TestCase):
         self.serve()
         self.addCleanup(lambda: stop(self.server))
         self.settings = self.write_settings()
-        self.records = Records(self.settings)
+        self.records, self.repository = Records(self.settings), Repository(self.settings)
         self.records.set_up()
         self.api = Api()
         setattr(cloud.Cloud, "__init__", lambda own, settings: setattr(own, "settings", settings))

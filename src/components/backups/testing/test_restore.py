@@ -73,6 +73,9 @@ class World:
     def open(self) -> None:
         pass
 
+    def lock_reads(self) -> None:
+        pass
+
     def manifest(self, _: Entry) -> Json:
         return copy.deepcopy(MANIFEST)
 
@@ -153,6 +156,18 @@ class RestoreTest(unittest.TestCase):
         world.model.add("servers", {"id": "old", "name": "web"})
         [made] = world.restore("instance", "web")["restored"]
         self.assertEqual((made["name"], world.model.of("servers")[made["id"]]["status"]), ("web-restored", "SHUTOFF"))
+
+    def test_a_half_written_object_is_never_reported_as_restored(self) -> None:
+        for kind, name in (("volume", "data"), ("instance", "web")):
+            world = World()
+            with patch.object(world, "send", side_effect=Failure("cut off")), \
+                    patch("restore.Workplace.discard", side_effect=Failure("not deleted after 600 s")):
+                self.assertRaisesRegex(Failure, "cut off", world.restore, kind, name)
+            self.assertRaisesRegex(Failure, "left from a restore that did not finish", world.restore, kind, name)
+
+    def test_an_instance_that_stays_locked_is_not_reported_as_restored(self) -> None:
+        with patch("restore.Workplace.hand_over", side_effect=Failure("has not started")):
+            self.assertRaisesRegex(Failure, "could not be handed over", World().restore, "instance", "web")
 
     def test_a_damaged_backup_leaves_nothing(self) -> None:
         world = World()
