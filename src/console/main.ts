@@ -110,7 +110,8 @@ function draw(): void {
 }
 
 function screen(name: ScreenName, texts: Texts): readonly Child[] {
-  const { now, proof, chosen, evacuation } = page;
+  const { now, chosen, evacuation } = page;
+  const proof = { ...page.proof, scheduled: page.backups };
   switch (name) {
     case 'safe':
       return [
@@ -220,7 +221,7 @@ async function refresh(): Promise<void> {
   if (name === 'instances' && page.desktops?.state !== 'no-portal')
     void attempt('asked', async () => void (page.desktops = await ask<DesktopUse>('desktops')));
   if (name === 'instances') askUsage();
-  if (name === 'instances' && page.backups?.state !== 'not-kept')
+  if (['safe', 'instances', 'proof'].includes(name) && page.backups?.state !== 'not-kept')
     void attempt('asked', async () => void (page.backups = await ask<Backups>('backups')));
 }
 

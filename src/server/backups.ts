@@ -8,7 +8,7 @@ import { KeptAnswer } from './kept-answer.ts';
 
 type Status = Omit<Backups, 'restore'>;
 
-const UNKNOWN = { why: null, errors: [], subjects: [] };
+const UNKNOWN = { why: null, errors: [], subjects: [], retentionHeldSince: null };
 
 export class BackupsDesk {
   readonly #input: RunInput;
@@ -50,8 +50,8 @@ export class BackupsDesk {
 async function statusOf(input: RunInput): Promise<Status> {
   if (input.cluster.backups === undefined) return { ...UNKNOWN, state: 'not-kept' };
   try {
-    const { errors, subjects } = await backupStatusFlow(input);
-    return { state: 'known', why: null, errors: [...errors], subjects: [...subjects] };
+    const { errors, subjects, retentionHeldSince = null } = await backupStatusFlow(input);
+    return { state: 'known', why: null, errors: [...errors], subjects: [...subjects], retentionHeldSince };
   } catch (error) {
     return { ...UNKNOWN, state: 'silent', why: messageOf(error) };
   }

@@ -12,6 +12,7 @@ const BACKUPS: Backups = {
   why: null,
   errors: [],
   restore: null,
+  retentionHeldSince: null,
   subjects: [
     subject({ kind: 'control-plane', id: 'control-plane', name: 'campus', project: null, consistency: null }),
     subject({ id: 'a', name: '<b>web</b>' }),

@@ -7,6 +7,7 @@ export const Backups = z.object({
   state: z.enum(['known', 'not-kept', 'silent']).describe('not-kept: the spec has no `backups`. silent: no answer.'),
   why: text.describe('Why there is none'),
   errors: z.array(z.string()).describe('Of the last run as a whole'),
+  retentionHeldSince: text.describe('When a restore of the control plane put retention on hold'),
   subjects: z.array(
     z.object({
       kind: z.enum(['control-plane', 'instance', 'volume']),

@@ -27,8 +27,11 @@ export function backupsSection(view: BackupsView): Child {
   const { backups: say } = texts;
   if (known === undefined || known.state === 'not-kept') return false;
   if (known.state === 'silent') return h('p', { key: 'backups', class: 'small soft' }, say.silent(known.why ?? ''));
-  const { errors, subjects, restore } = known;
+  const { subjects, restore, retentionHeldSince } = known;
+  const errors = retentionHeldSince === null ? known.errors : [say.held, ...known.errors];
   const troubles = errors.length + subjects.filter(needsAttention).length;
+  const well = lastScheduledBackup(known) === undefined ? ['mind', say.noneYet] : ['good', say.current];
+  const [tone, verdict] = troubles > 0 ? ['bad', say.troubles(troubles)] : well;
   const gaps = subjects.filter(({ notCovered }) => notCovered !== null).length;
   const rank = (each: BackupSubject): number => (needsAttention(each) ? 0 : each.notCovered === null ? 2 : 1);
   const found = subjects
@@ -43,11 +46,7 @@ export function backupsSection(view: BackupsView): Child {
       'summary',
       {},
       `${say.title} `,
-      h(
-        'span',
-        { class: `chip ${troubles > 0 ? 'bad' : 'good'}` },
-        troubles > 0 ? say.troubles(troubles) : say.current,
-      ),
+      h('span', { class: `chip ${tone}` }, verdict),
       gaps > 0 && h('span', { class: 'chip mind' }, say.gaps(gaps)),
     ),
     errors.map((error) => h('p', { key: error, class: 'trouble' }, error)),
@@ -62,6 +61,14 @@ export function backupsSection(view: BackupsView): Child {
       h('code', {}, 'hastack backups restore'),
     ),
   );
+}
+
+/** The time that `hastack status` gives as the last backup (report.py). */
+export function lastScheduledBackup({ subjects }: Backups): string | undefined {
+  return subjects
+    .flatMap(({ backedUp, notCovered }) => (backedUp === null || notCovered !== null ? [] : [backedUp]))
+    .toSorted()
+    .at(-1);
 }
 
 function rows(subject: BackupSubject, view: BackupsView): readonly Child[] {

@@ -1,16 +1,28 @@
 // "Proof": what was tried and not only configured. Drills with what was predicted beside what was measured, and their trend;
 // backups, and whether one could be restored.
+import { needsAttention } from '../../model/scheduled-backups.ts';
+import type { Backups } from '../contract/backups.ts';
 import type { Drill, Probe, Proof } from '../contract/proof.ts';
 import type { Texts } from '../texts/en.ts';
 import { daysUntil } from '../time.ts';
 import { h } from '../view.ts';
 import type { Child, Element } from '../view.ts';
+import { lastScheduledBackup } from './backups.ts';
 
 const DAY_OLD = { backup: 1, restore: 35, drill: 90 };
 
+/** `scheduled` is undefined until the hosts have been asked. */
+export type Proofs = Proof & { readonly scheduled: Backups | undefined };
+
+interface Tile {
+  readonly value: string;
+  readonly mind: boolean;
+  readonly how: string;
+}
+
 /** `choice`: of a drill to make now. */
 export function proofScreen(
-  proof: Proof,
+  proof: Proofs,
   { now, choice }: { readonly now: string; readonly choice: Child },
   texts: Texts,
 ): readonly Child[] {
@@ -32,12 +44,13 @@ function lastOf({ trend }: Drill): string {
 }
 
 /** How old what was proved is, and what helps when it is too old; on the first screen too. */
-export function proofTiles({ backup, restore, drills }: Proof, now: string, texts: Texts): Element {
+export function proofTiles(proof: Proofs, now: string, texts: Texts): Element {
+  const { restore, drills } = proof;
   const { proof: say } = texts;
   const passed = drills.filter(({ trend }) => trend.at(-1)?.verdict === 'pass').length;
   const newest = drills.map(lastOf).toSorted().at(-1) ?? null;
   const old = (moment: string | null, days: number): boolean => moment === null || daysUntil(now, moment) > days;
-  const tile = (name: string, { value, mind, how }: { value: string; mind: boolean; how: string }): Element =>
+  const tile = (name: string, { value, mind, how }: Tile): Element =>
     h(
       'li',
       { class: `card tile ${mind ? 'mind' : ''}` },
@@ -48,7 +61,7 @@ export function proofTiles({ backup, restore, drills }: Proof, now: string, text
   return h(
     'ul',
     { class: 'tiles', key: 'proof' },
-    tile(say.backup, { value: age(backup, now, texts), mind: old(backup, DAY_OLD.backup), how: say.howBackup }),
+    tile(say.backup, backupTile(proof, now, texts)),
     tile(say.restore, { value: age(restore, now, texts), mind: old(restore, DAY_OLD.restore), how: say.howRestore }),
     tile(say.drills, {
       value: drills.length === 0 ? say.never : `${say.ratio(passed, drills.length)}, ${age(newest, now, texts)}`,
@@ -56,6 +69,19 @@ export function proofTiles({ backup, restore, drills }: Proof, now: string, text
       how: say.howDrill,
     }),
   );
+}
+
+/** The newer of this machine's last backup and the hosts' scheduled one. */
+function backupTile({ backup, scheduled }: Proofs, now: string, texts: Texts): Tile {
+  const { unknown, how } = texts.backups;
+  if (scheduled?.state === 'not-kept') {
+    const mind = backup === null || daysUntil(now, backup) > DAY_OLD.backup;
+    return { value: age(backup, now, texts), mind, how: texts.proof.howBackup };
+  }
+  if (scheduled?.state !== 'known') return { value: unknown, mind: scheduled !== undefined, how };
+  const last = [backup ?? [], lastScheduledBackup(scheduled) ?? []].flat().toSorted().at(-1) ?? null;
+  const mind = last === null || scheduled.errors.length > 0 || scheduled.subjects.some(needsAttention);
+  return { value: age(last, now, texts), mind, how };
 }
 
 function age(moment: string | null, now: string, { proof: say }: Texts): string {
