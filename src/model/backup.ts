@@ -74,6 +74,8 @@ export interface Backup {
 
 /** What a component needs when the databases are restored, because its own records go back in time. */
 export interface AfterRestore {
+  /** Where its records are. */
+  readonly database: string;
   /** Stopped until the corrections are done. */
   readonly units: readonly string[];
   /** A script, run as root on the restored database's host before any service starts. Safe to repeat. */

@@ -47,6 +47,7 @@ export default component({
   health: () => [{ name: 'Backups are current', script: `${SCHEDULER} health`, advisory: true }],
   departure: schedulerDeparture,
   afterRestore: {
+    database: ACCOUNT,
     units: [TIMER, `${NAME}.service`],
     corrections: fill(afterRestore, { DATABASE: ACCOUNT }),
     notice: RETENTION_HELD,

@@ -1,4 +1,5 @@
 // The corrections that components declare reach the gate, also without Nova and Cinder.
+import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { withBackups } from '../../../test/support/sample-backups.ts';
 import { sampleCluster } from '../../../test/support/sample-cluster.ts';
@@ -9,6 +10,7 @@ import { clusterComponents } from '../../run/desired.ts';
 import { placeholderIdentity } from '../../run/identity/placeholder-identity.ts';
 import { backupParts, quietUnits } from '../backup/backup-parts.ts';
 import type { BackupTools } from '../backup/tools.ts';
+import { componentCorrections } from './after-restore.ts';
 import { checkCloud } from './cloud-check.ts';
 import type { Restoring } from './restore.ts';
 
@@ -24,8 +26,8 @@ async function gateOf(only: string) {
   const streams = backupParts(context).flatMap((backup) => (backup.name === only ? [{ backup, host: 'ctl1' }] : []));
   expect(streams).toHaveLength(1);
   const restoring = { key: 'abcdef', streams } as unknown as Restoring;
-  const afterRestore = deployed.flatMap(({ component }) => component.afterRestore ?? []);
-  return (await checkCloud(tools, { ctx: clusterContext(context), restoring, accept: false, afterRestore })).gate;
+  const { scripts } = componentCorrections(context);
+  return (await checkCloud(tools, { ctx: clusterContext(context), restoring, accept: false, scripts })).gate;
 }
 
 it("corrects the backup scheduler's records when the databases are restored, and only then", async () => {
@@ -33,6 +35,16 @@ it("corrects the backup scheduler's records when the databases are restored, and
     corrections: expect.stringMatching(/USE hastack_backups;.*'hold'/s),
   });
   expect(await gateOf('rabbitmq')).toBeUndefined();
+});
+
+it('corrects them also while scheduled backups are off, if the backup has them', () => {
+  const { scripts, notices } = componentCorrections({ ...context, deployed: [] });
+  const sent = (useStatus: number): string => {
+    const mariadb = `mariadb() { [ $# = 0 ] || return ${useStatus}; cat; }`;
+    return execFileSync('sh', ['-euc', [mariadb, ...scripts].join('\n')], { encoding: 'utf8' });
+  };
+  expect([sent(0), sent(1), notices]).toEqual([expect.stringContaining('pending/restore'), '', []]);
+  expect(componentCorrections(context).notices).toEqual([expect.stringContaining('hastack backups release')]);
 });
 
 it('stops the backup scheduler until then', () => {

@@ -1,6 +1,5 @@
 // Refuses to restore databases that no longer describe the cloud. With an old record, a hard reboot starts a second
 // guest on the disk of a moved instance, and extending a volume that has grown cuts it.
-import type { AfterRestore } from '../../model/backup.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { HastackError } from '../../model/error.ts';
 import { sh } from '../../remote/shell.ts';
@@ -27,21 +26,21 @@ interface CheckInput {
   readonly restoring: Restoring;
   /** `--accept-differences`: those of the plan are no reason to refuse, unless they are unsafe. */
   readonly accept: boolean;
-  /** Of the deployed components. */
-  readonly afterRestore: readonly AfterRestore[];
+  /** The components' own corrections. */
+  readonly scripts: readonly string[];
 }
 
 const NOTHING_TO_CHECK: CloudCheck = { differences: [], refusal: undefined };
 const SHOWN = 20;
 
 export async function checkCloud(tools: BackupTools, input: CheckInput): Promise<CloudCheck> {
-  const { ctx, restoring, accept, afterRestore } = input;
+  const { ctx, restoring, accept, scripts } = input;
   const part = restoring.streams.find(({ backup }) => backup.stream?.scratch !== undefined);
   const isCloud = ['nova-compute', 'cinder'].some((component) => ctx.members(component).length > 0);
   if (part === undefined) return NOTHING_TO_CHECK;
   if (await hasPassedGate(tools, restoring, part)) return { ...NOTHING_TO_CHECK, gate: { part } };
   const pass = (...own: readonly string[]): Verdict => ({
-    corrections: [...own, ...afterRestore.map(({ corrections }) => corrections)].join('\n'),
+    corrections: [...own, ...scripts].join('\n'),
   });
   if (!isCloud) return { ...NOTHING_TO_CHECK, gate: { part, decide: async () => pass() } };
   const records = await readRecords(tools, restoring, part);

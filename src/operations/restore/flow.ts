@@ -6,6 +6,7 @@ import { checkReachable } from '../../engine/connect.ts';
 import type { Connections } from '../../engine/context.ts';
 import type { MemberStep } from '../../model/member-group.ts';
 import { HastackError } from '../../model/error.ts';
+import { componentCorrections } from './after-restore.ts';
 import { checkCloud } from './cloud-check.ts';
 import type { Difference } from './differences.ts';
 import { restoreBackup, restoreSteps } from './restore.ts';
@@ -164,10 +165,10 @@ interface Acting {
 async function act({ run, tools, connections, options }: Acting, prepared: Prepared): Promise<RestoreResult> {
   const { restoring, attempt } = prepared;
   const ctx = clusterContext(run.context);
-  const afterRestore = run.context.deployed.flatMap(({ component }) => component.afterRestore ?? []);
+  const own = componentCorrections(run.context);
   const accept = options.acceptDifferences;
-  const { differences, refusal, gate } = await checkCloud(tools, { ctx, restoring, accept, afterRestore });
-  const notices = gate === undefined ? [] : afterRestore.map(({ notice }) => notice);
+  const { differences, refusal, gate } = await checkCloud(tools, { ctx, restoring, accept, scripts: own.scripts });
+  const notices = gate === undefined ? [] : own.notices;
   const plan: RestorePlan = {
     ...prepared.plan,
     differences,
