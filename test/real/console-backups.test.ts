@@ -33,6 +33,11 @@ it.skipIf(!hasChromium)('shows problems first, restores after a question, and fi
     answer = { ...BACKUPS, restore: { name: 'db', state: 'running', detail: 'writing disk, 20 GiB' } };
     await route.fulfill({ json: answer });
   });
+  // The first screen has already been told that this cluster has no scheduled backups.
+  await page.reload();
+  await expect
+    .poll(async () => page.innerText('.tiles'), { timeout: 20_000 })
+    .toMatch(/Last backup\s+(?:today|yesterday|\d+ days ago)/);
   await world.go('instances');
   await page.click('.backups summary');
   expect(await page.innerText('.backups')).toMatch(/1 problem.*db.*old.*campus.*<b>web<\/b>/s);
