@@ -8,7 +8,7 @@ import { HastackError } from '../model/error.ts';
 import { type Argv, type CommandOutput, tryCommand } from './command.ts';
 import { type Lab, twinOf } from './context.ts';
 import { type ConsoleProgram, type RunningTwin, overSsh } from './kernel-twin-console.ts';
-import { hasOwnKernel } from './prepare.ts';
+import { hasOwnKernel, isMachine } from './prepare.ts';
 import { initOf } from './twin.ts';
 import { waitFor } from './wait.ts';
 
@@ -89,6 +89,9 @@ async function requireOn(lab: Lab, host: string): Promise<number> {
   });
 }
 
+/** An emulated machine that boots beside busy twins. */
+const MACHINE_SLOWDOWN = 4;
+
 export type BootState = 'running' | 'degraded' | 'starting';
 
 /**
@@ -102,9 +105,10 @@ export async function waitForBoot(
 ): Promise<{ state: BootState; failed: readonly string[] }> {
   const script =
     'systemctl is-system-running; systemctl is-active ssh.service; systemctl list-units --failed --plain --no-legend | cut -d" " -f1';
+  const seconds = want.seconds * ((await isMachine(twinOf(lab, host))) ? MACHINE_SLOWDOWN : 1);
   return waitFor({
     clock: lab.clock,
-    seconds: want.seconds,
+    seconds,
     // Programs start slowly in a twin with a kernel of its own: asked as often it would not get on.
     every: (await hasOwnKernel(twinOf(lab, host))) ? 2000 : 200,
     signal: lab.signal,
@@ -119,7 +123,7 @@ export async function waitForBoot(
     late: () =>
       new HastackError({
         code: 'environment',
-        message: `${host} did not finish booting within ${want.seconds} s`,
+        message: `${host} did not finish booting within ${seconds} s`,
         hint: `look with \`hastack lab shell ${host} -- systemctl list-jobs\`; its console is in ${twinOf(lab, host).paths.console}`,
         host,
       }),

@@ -138,7 +138,7 @@ async function keyringFile(directory: string, apt: AptOptions): Promise<string |
 const DOES: Readonly<Record<Build['stage'], string>> = {
   base: 'installing Debian 13',
   golden: 'installing the packages of the deployment',
-  disk: 'copying the image to a disk, for twins with a kernel of their own',
+  disk: 'copying the image to a disk, for hosts with a kernel of their own',
   guest: 'making the image of instances',
   kernel: 'compiling the kernel of twins that have their own: once, for some minutes',
 };

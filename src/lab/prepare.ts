@@ -3,12 +3,13 @@
 // start. A twin that exists is kept, unless the spec gives it other addresses now: that is refused, because its
 // disk may have been configured for the old ones. Manuals: mke2fs(8), ssh-keygen(1).
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { HastackError } from '../model/error.ts';
 import { command } from './command.ts';
 import { type Lab, type Twin, readJson, twinOf, writeWhole } from './context.ts';
 import type { GoldenImage } from './golden.ts';
+import { MACHINE_DISK_GIB, type MachineImage } from './machine-image.ts';
 import { digest } from './names.ts';
 import { type TwinFile, knownHosts, twinFiles } from './twin-files.ts';
 
@@ -22,12 +23,21 @@ export interface TwinSettings {
   readonly machineId?: string;
   /** Directory of its own kernel; absent: a container. */
   readonly kernel?: string;
+  /** It is a QEMU machine: `layers` then hold the emulator, and its disk needs no image. */
+  readonly machine?: true;
 }
 
 const FILL_SCRIPT = `
 mount -o loop "$1" "$2"
 mkdir -p "$2/upper" "$2/work"
 cp -a "$3/." "$2/upper/"
+umount "$2"
+`;
+
+/** The file system of a machine begins at 1 MiB. */
+const FILL_MACHINE_SCRIPT = `
+mount -o loop,offset=1048576 "$1" "$2"
+cp -a "$3/." "$2/"
 umount "$2"
 `;
 
@@ -50,10 +60,16 @@ export interface TwinParts {
   readonly files: readonly TwinFile[];
   /** For twins with a kernel of their own. */
   readonly kernel?: string;
+  readonly machine?: MachineImage;
 }
 
 export async function hasOwnKernel(twin: Twin): Promise<boolean> {
-  return (await readJson<TwinSettings>(twin.paths.settings))?.kernel !== undefined;
+  const settings = await readJson<TwinSettings>(twin.paths.settings);
+  return settings?.kernel !== undefined || settings?.machine === true;
+}
+
+export async function isMachine(twin: Twin): Promise<boolean> {
+  return (await readJson<TwinSettings>(twin.paths.settings))?.machine === true;
 }
 
 export async function prepareTwin(lab: Lab, hostName: string, parts: TwinParts): Promise<void> {
@@ -62,18 +78,8 @@ export async function prepareTwin(lab: Lab, hostName: string, parts: TwinParts):
   const known = await readJson<TwinSettings>(twin.paths.settings);
   if (known !== undefined) {
     checkWiring(hostName, known, wiring);
-    if (known.layers.join() !== parts.image.layers.join())
-      lab.progress({
-        stage: 'twin',
-        message: 'keeps its disk on the image it was made with; `lab down` first for the new one',
-        host: hostName,
-      });
-    if (known.kernel !== parts.kernel)
-      lab.progress({
-        stage: 'twin',
-        message: `keeps ${known.kernel === undefined ? "this machine's kernel" : 'its own kernel'}; \`lab wipe ${hostName}\` first for another`,
-        host: hostName,
-      });
+    const message = whatIsKept(hostName, known, parts);
+    if (message !== undefined) lab.progress({ stage: 'twin', message, host: hostName });
     return;
   }
   lab.progress({ stage: 'twin', message: 'making its disk', host: hostName });
@@ -81,17 +87,29 @@ export async function prepareTwin(lab: Lab, hostName: string, parts: TwinParts):
   for (const directory of [twin.paths.writable, twin.paths.merged, twin.paths.files])
     await mkdir(directory, { recursive: true });
   const identity = await makeFiles(lab, twin, parts);
-  await makeDisk(twin, parts.diskGiB);
+  await (parts.machine === undefined ? makeDisk(twin, parts.diskGiB) : makeMachineDisks(twin, parts.machine));
   if (parts.kernel !== undefined) await sparseFile(twin.paths.spare, parts.diskGiB);
   await rm(twin.paths.files, { recursive: true });
-  const { image, kernel } = parts;
+  const { image, kernel, machine } = parts;
   const settings: TwinSettings = {
-    layers: image.layers,
+    layers: machine?.emulator ?? image.layers,
     wiring,
     ...identity,
     ...(kernel === undefined ? {} : { kernel }),
+    ...(machine === undefined ? {} : { machine: true }),
   };
   await writeWhole(twin.paths.settings, `${JSON.stringify(settings, null, 2)}\n`);
+}
+
+/** Where an existing twin differs from the one that would be made now. */
+function whatIsKept(host: string, known: TwinSettings, { image, kernel, machine }: TwinParts): string | undefined {
+  const wipe = `\`lab wipe ${host}\` first for another`;
+  if ((known.machine === true) !== (machine !== undefined))
+    return `stays a ${known.machine ? 'machine' : 'twin'}; ${wipe}`;
+  if (known.kernel !== kernel)
+    return `keeps ${known.kernel === undefined ? "this machine's kernel" : 'its own kernel'}; ${wipe}`;
+  if (machine !== undefined || known.layers.join() === image.layers.join()) return undefined;
+  return 'keeps its disk on the image it was made with; `lab down` first for the new one';
 }
 
 /** Written anew from the twins that are there. */
@@ -115,6 +133,7 @@ async function makeFiles(lab: Lab, twin: Twin, parts: TwinParts): Promise<{ host
     topology: lab.topology,
     identity: { machineId, hostKey, authorizedKey },
     heldUnits,
+    networkd: parts.machine === undefined,
   });
   for (const file of [...files, ...parts.files]) await writeTwinFile(twin.paths.files, file);
   await chmod(join(twin.paths.files, 'root'), 0o700);
@@ -130,23 +149,23 @@ async function writeTwinFile(root: string, file: TwinFile): Promise<void> {
 }
 
 async function makeDisk(twin: Twin, gib: number): Promise<void> {
-  const { disk, files, writable } = twin.paths;
+  const { disk } = twin.paths;
   await sparseFile(disk, gib);
   await command(['mkfs.ext4', '-q', '-F', '-m', '0', '-E', 'lazy_itable_init=1,lazy_journal_init=1,nodiscard', disk]);
-  await command([
-    'unshare',
-    '--mount',
-    '--propagation',
-    'private',
-    'sh',
-    '-eu',
-    '-c',
-    FILL_SCRIPT,
-    'fill',
-    disk,
-    writable,
-    files,
-  ]);
+  await fill(twin, FILL_SCRIPT);
+}
+
+async function makeMachineDisks(twin: Twin, { directory }: MachineImage): Promise<void> {
+  const { disk, root, spare } = twin.paths;
+  await command(['cp', '--sparse=always', '--reflink=auto', join(directory, 'disk.raw'), disk], { timeout: 600 });
+  await copyFile(join(directory, 'vmlinuz'), join(root, 'vmlinuz'));
+  await sparseFile(spare, MACHINE_DISK_GIB);
+  await fill(twin, FILL_MACHINE_SCRIPT);
+}
+
+async function fill({ paths: { disk, files, writable } }: Twin, script: string): Promise<void> {
+  const isolated = ['unshare', '--mount', '--propagation', 'private'] as const;
+  await command([...isolated, 'sh', '-eu', '-c', script, 'fill', disk, writable, files], { timeout: 600 });
 }
 
 async function sparseFile(file: string, gib: number): Promise<void> {

@@ -134,3 +134,17 @@ mount --bind "$disk" "$merged/run/disk"
 mount --bind "$spare" "$merged/run/spare"
 mount --bind -o ro "$image" "$merged/run/image"
 ${RUN}`;
+
+/** Its root: merged, the layers with QEMU, the machine's directory, the directory for its monitor's socket. */
+export const START_MACHINE = `${BEGIN}
+merged=$1 lower=$2 machine=$3 sockets=$4
+shift 4
+mount -t overlay hastack-twin -o "lowerdir=$lower" "$merged"
+mount -t tmpfs -o mode=0755 hastack-twin "$merged/dev"
+mkdir "$merged/dev/net"
+for device in null random urandom net/tun kvm; do
+  [ ! -e "/dev/$device" ] || cp -a "/dev/$device" "$merged/dev/$device"
+done
+mount --bind "$machine" "$merged/run"
+mount --bind "$sockets" "$merged/tmp"
+${RUN}`;

@@ -23,9 +23,9 @@ export interface TwinIdentity {
 export function twinFiles(
   cluster: Cluster,
   host: Host,
-  parts: { topology: Topology; identity: TwinIdentity; heldUnits: readonly string[] },
+  parts: { topology: Topology; identity: TwinIdentity; heldUnits: readonly string[]; networkd?: boolean },
 ): readonly TwinFile[] {
-  const { heldUnits, identity, topology } = parts;
+  const { heldUnits, identity, topology, networkd = true } = parts;
   return [
     text('/etc/hostname', `${host.name}\n`),
     text('/etc/hosts', `127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n127.0.1.1 ${host.name}\n`),
@@ -42,7 +42,7 @@ export function twinFiles(
       text(holdPath(unit), `${HOLD_LINES.join('\n')}\n`),
       text(`${HELD_DIRECTORY}/${fullUnitName(unit)}`, ''),
     ]),
-    ...networkFiles(host, topology, bmcRoutes(cluster, host, topology)),
+    ...(networkd ? networkFiles(host, topology, bmcRoutes(cluster, host, topology)) : []),
   ];
 }
 

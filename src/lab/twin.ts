@@ -1,4 +1,5 @@
-// One twin host: a systemd-nspawn container, or a kernel of its own (kernel-twin.ts), that is started, found and killed here.
+// One twin host: a systemd-nspawn container, a kernel of its own (kernel-twin.ts) or a machine (machine.ts). It is started,
+// found and killed here.
 // The twin's disk and root are mounted in a mount namespace of its own, which goes with its last process: no
 // kill at any moment leaves a mount or a loop device. Found again from the system alone: its processes are in
 // its cgroup, its init (or its kernel) is the one that is number 1 in its own process namespace.
@@ -10,14 +11,15 @@ import { availableParallelism } from 'node:os';
 import { HastackError } from '../model/error.ts';
 import { cgroupProcesses, createTwinCgroup, removeCgroup } from './cgroup.ts';
 import { command, lastLines, launch } from './command.ts';
-import { type Lab, type Twin, readJson, requireUp } from './context.ts';
+import { type Lab, type Twin, readJson, requireUp, twinOf } from './context.ts';
 import { cutLinks, readFaults } from './fault-state.ts';
 import { rootDisk } from './kernel-root.ts';
 import { consoleLink, kernelProgram, writeBootFiles } from './kernel-twin.ts';
 import { plugsOf } from './delay.ts';
+import { EMULATOR_MIB, machineProgram, setCarriers } from './machine.ts';
 import { batch, inLab, links } from './namespace.ts';
 import type { TwinSettings } from './prepare.ts';
-import { START_CONTAINER, START_KERNEL } from './start-script.ts';
+import { START_CONTAINER, START_KERNEL, START_MACHINE } from './start-script.ts';
 import type { Nic } from './topology.ts';
 import { waitFor } from './wait.ts';
 import { writeWatchdog } from './watchdog.ts';
@@ -40,23 +42,44 @@ export async function startTwin(lab: Lab, twin: Twin, { yielding }: { readonly y
   await diskIsFree(lab, twin);
   await unplug(lab, twin);
   await removeCgroup(lab.names.cgroup, twin.host.name);
-  const own = settings.kernel === undefined ? 0 : KERNEL_MIB;
+  const own = settings.machine === true ? EMULATOR_MIB : settings.kernel === undefined ? 0 : KERNEL_MIB;
   const group = await createTwinCgroup(lab.names.cgroup, twin.host.name, memoryMiB + own);
   await rm(twin.paths.console, { force: true });
-  const { script, parameters } =
-    settings.kernel === undefined
-      ? await containerStart(lab, twin, settings)
-      : await kernelStart(lab, twin, { ...settings, kernel: settings.kernel, memoryMiB });
+  const { script, parameters } = await startOf(lab, twin, settings);
   const common = [group.launcher, group.container, group.memory ?? '', String(yielding ? YIELD_SECONDS : 0)];
   const isolated = ['unshare', '--mount', '--propagation', 'slave', 'sh', '-eu', '-c', script, 'twin'] as const;
   launch(inLab(lab.names, [...isolated, ...common, ...parameters]), twin.paths.console);
-  await waitForCables(lab, twin);
+  await waitForCables(lab, twin, settings);
   await plugIn(lab);
 }
 
 interface Start {
   readonly script: string;
   readonly parameters: readonly string[];
+}
+
+async function startOf(lab: Lab, twin: Twin, settings: TwinSettings): Promise<Start> {
+  const { memoryMiB } = requireUp(lab);
+  const { kernel, layers, machine } = settings;
+  if (machine === undefined && kernel === undefined) return containerStart(lab, twin, settings);
+  await createTaps(lab, twin);
+  if (kernel !== undefined) return kernelStart(lab, twin, { kernel, layers, memoryMiB });
+  const program = await machineProgram(lab, twin, { nics: nicsOfTwin(lab, twin), memoryMiB });
+  const root = [twin.paths.merged, layers.join(':'), twin.paths.root, lab.names.consoleDir];
+  return { script: START_MACHINE, parameters: [...root, ...program] };
+}
+
+/**
+ * nspawn makes its cables itself; these stay while a kernel restarts.
+ * The twin lacks CAP_NET_ADMIN: some kernels then let it open only a tap that it owns.
+ */
+async function createTaps(lab: Lab, twin: Twin): Promise<void> {
+  const [console, taps] = [consoleLink(twin.host.name), nicsOfTwin(lab, twin).map(({ link }) => link)];
+  await batch(lab.names, [
+    ...[...taps, console].map((name) => `tuntap add dev ${name} mode tap user 0`),
+    `link set dev ${console} up`,
+    `address add fe80::1/64 dev ${console} nodad`,
+  ]);
 }
 
 async function containerStart(lab: Lab, twin: Twin, { layers }: TwinSettings): Promise<Start> {
@@ -74,14 +97,6 @@ async function kernelStart(
   const { boot, disk, merged, spare } = twin.paths;
   const nics = nicsOfTwin(lab, twin);
   await writeBootFiles(lab, twin, nics);
-  // nspawn makes its cables itself; these stay while the kernel restarts.
-  // The twin lacks CAP_NET_ADMIN: some kernels then let it open only a tap that it owns.
-  const [console, taps] = [consoleLink(twin.host.name), nics.map(({ link }) => link)];
-  await batch(lab.names, [
-    ...[...taps, console].map((name) => `tuntap add dev ${name} mode tap user 0`),
-    `link set dev ${console} up`,
-    `address add fe80::1/64 dev ${console} nodad`,
-  ]);
   const root = [boot, merged, layers.join(':'), kernel, String(memoryMiB), disk, spare, await rootDisk(lab, layers)];
   const place = lab.cluster.hosts.findIndex(({ name }) => name === twin.host.name);
   const program = kernelProgram(twin, nics, { memoryMiB, processor: place % availableParallelism() });
@@ -178,6 +193,10 @@ export async function plugIn(lab: Lab): Promise<void> {
   });
   // A cable may go while this runs (its host is powered off): the others are plugged in all the same.
   if (lines.length > 0) await batch(lab.names, lines, true);
+  for (const host of lab.cluster.lab?.machines ?? []) {
+    const nics = nicsOfTwin(lab, twinOf(lab, host));
+    await setCarriers(lab, host, new Map(nics.map(({ link }) => [link, !cut.has(link)])));
+  }
 }
 
 async function unplug(lab: Lab, twin: Twin): Promise<void> {
@@ -187,7 +206,7 @@ async function unplug(lab: Lab, twin: Twin): Promise<void> {
   if (lines.length > 0) await batch(lab.names, lines, true);
 }
 
-async function waitForCables(lab: Lab, twin: Twin): Promise<void> {
+async function waitForCables(lab: Lab, twin: Twin, { machine }: TwinSettings): Promise<void> {
   await waitFor({
     clock: lab.clock,
     seconds: START_SECONDS,
@@ -197,7 +216,8 @@ async function waitForCables(lab: Lab, twin: Twin): Promise<void> {
       const present = new Set((await links(lab.names)).map((link) => link.name));
       const ready =
         nicsOfTwin(lab, twin).every((nic) => present.has(nic.link)) &&
-        (await initOf(lab, twin.host.name)) !== undefined;
+        (await initOf(lab, twin.host.name)) !== undefined &&
+        (machine === undefined || (await setCarriers(lab, twin.host.name, new Map())));
       return ready ? true : undefined;
     },
     late: () => stuck(twin, 'it did not start'),

@@ -14,13 +14,16 @@ import { guestImage } from './guest-image.ts';
 import { twinKernel } from './kernel.ts';
 import { rootDisk } from './kernel-root.ts';
 import { checkTunnels } from './kernel-twin.ts';
+import { acceleratorOf } from './machine.ts';
+import { machineFiles } from './machine-files.ts';
+import { machineImage } from './machine-image.ts';
 import { startPackageCache } from './package-cache.ts';
 import { withTwinLock } from './power.ts';
 import { createNamespace } from './namespace.ts';
 import { NFS_FILES, NFS_PACKAGES, nfsServer } from './nfs-server.ts';
 import { switchAutogroupOff } from './processors.ts';
 import { checkPrerequisites } from './prerequisites.ts';
-import { type TwinParts, labKey, prepareTwin, writeKnownHosts } from './prepare.ts';
+import { type TwinParts, isMachine, labKey, prepareTwin, writeKnownHosts } from './prepare.ts';
 import { ensureSupervisor, stopSupervisor } from './supervisor.ts';
 import { initOf, plugIn, startTwin } from './twin.ts';
 import { addBmcRoutes } from './twin-files.ts';
@@ -66,13 +69,17 @@ async function up(opened: Lab, options: LabUpOptions): Promise<Lab> {
   const settings = settingsFrom(opened, options);
   const lab = withSettings(opened, settings);
   await checkOverlay(lab);
-  const image = await goldenImage(lab, {
+  const request = {
     packages: options.bare === true ? [] : (options.packages ?? []),
     ...(options.proxy === undefined ? {} : { proxy: options.proxy }),
-  });
+  };
+  const image = await goldenImage(lab, request);
   // From inside the lab there is no way to the packages it is made of.
   if ('glance' in settings.cluster.services) await guestImage(lab, options.proxy);
-  const { ownKernel = [] } = options;
+  const machines = lab.cluster.lab?.machines ?? [];
+  if (machines.length > 0) checkTunnels();
+  const machine = machines.length === 0 ? {} : { machine: await machineImage(lab, request) };
+  const ownKernel = (options.ownKernel ?? []).filter((host) => !machines.includes(host));
   const kernel = ownKernel.length === 0 ? {} : await kernelFor(lab, image, options.proxy);
   const standIn = await standInParts(lab, options);
   await removeTwins(opened, settings.cluster);
@@ -80,6 +87,10 @@ async function up(opened: Lab, options: LabUpOptions): Promise<Lab> {
   const heldUnits = options.bare === true ? [] : (options.heldUnits ?? []);
   await eachTwin(lab, async (host) => {
     const files = volumeGroupFiles(lab.cluster, twinOf(lab, host).host);
+    if (machines.includes(host)) {
+      const more = machineFiles(lab.cluster, twinOf(lab, host).host, { ...common, topology: lab.topology });
+      return prepareTwin(lab, host, { ...common, image, heldUnits, files: [...files, ...more], ...machine });
+    }
     const own = standIn.get(host) ?? { image, heldUnits, files, ...(ownKernel.includes(host) ? kernel : {}) };
     return prepareTwin(lab, host, { ...common, ...own });
   });
@@ -158,9 +169,13 @@ async function bootTwin(lab: Lab, host: string): Promise<void> {
     lab.progress({ stage: 'boot', message: `booted, but these units failed: ${boot.failed.join(', ')}`, host });
   }
   await createUser(lab, host);
-  await routeToBmcs(lab, host);
+  const twin = twinOf(lab, host);
+  const machine = await isMachine(twin);
+  // A machine has a default route.
+  if (!machine) await routeToBmcs(lab, host);
   const seconds = (lab.clock.monotonic() - started) / 1000;
-  lab.progress({ stage: 'boot', message: `booted in ${seconds.toFixed(1)} s`, host });
+  const how = machine ? `, as a machine under ${await acceleratorOf(twin)}` : '';
+  lab.progress({ stage: 'boot', message: `booted in ${seconds.toFixed(1)} s${how}`, host });
 }
 
 async function routeToBmcs(lab: Lab, host: string): Promise<void> {

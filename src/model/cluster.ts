@@ -93,6 +93,8 @@ export interface Host {
   readonly watchdog?: true;
   /** Its disks for Ceph, where they are not those of every host. */
   readonly devices?: DiskChoice;
+  /** The disk that `hastack image` installs Debian on: a serial number, a WWN or a link in /dev/disk. */
+  readonly systemDisk?: string;
   /** Address ssh goes to; the management address unless given. */
   readonly sshAddress: string;
 }
@@ -151,6 +153,8 @@ export interface LabOptions {
   readonly diskMiB?: number;
   /** Hosts whose twins have a kernel of their own, besides those of components that need it. */
   readonly ownKernel?: readonly string[];
+  /** Hosts that are QEMU machines with Debian's kernel instead of containers. */
+  readonly machines?: readonly string[];
   /** The existing Ceph runs inside the lab. */
   readonly existingCeph?: boolean;
   /** Options for twins only. */

@@ -44,7 +44,13 @@ export function ownKernelHosts(cluster: Cluster, deployed: readonly Deployed[]):
   const needed = deployed
     .filter(({ component: { ownKernel } }) => ownKernel === true || ownKernel?.(cluster) === true)
     .flatMap(({ hosts }) => hosts);
-  return [...new Set([...(cluster.lab?.ownKernel ?? []), ...needed.map(({ name }) => name)])].toSorted();
+  return [
+    ...new Set([
+      ...(cluster.lab?.ownKernel ?? []),
+      ...(cluster.lab?.machines ?? []),
+      ...needed.map(({ name }) => name),
+    ]),
+  ].toSorted();
 }
 
 function demandOf(deployed: readonly Deployed[], host: string): PackageDemand {

@@ -75,6 +75,7 @@ function resolveLab(lab: ClusterSpec['lab']): LabOptions {
     ...given('memoryMiB', lab?.memory),
     ...given('diskMiB', lab?.disk),
     ...given('ownKernel', lab?.ownKernel),
+    ...given('machines', lab?.machines),
     ...given('existingCeph', lab?.existingCeph),
     ...given('overrides', lab?.config === undefined ? undefined : filesOf(lab.config)),
   };

@@ -1,5 +1,5 @@
 // The services that a spec can name, from their declarations in services/.
-import type { OptionValue } from '../model/cluster.ts';
+import type { OptionValue, Role } from '../model/cluster.ts';
 import { SERVICES } from './services/registry.gen.ts';
 import type { ServiceName } from './services/registry.gen.ts';
 import type { OpenStackService, Profile } from './services/service.ts';
@@ -49,6 +49,7 @@ export interface ProfileOption {
   readonly option: string;
   readonly value: OptionValue;
   readonly why: string;
+  readonly forContainers?: readonly Role[];
 }
 
 /** Every option that a profile sets, of all services. */
@@ -59,7 +60,16 @@ export function optionsFor(profile: Profile | 'twin'): readonly ProfileOption[] 
       .flatMap((setting) => {
         const [file, section = ''] = setting.in ?? [];
         const why = setting.for === 'twin' ? setting.why : `tuning ${profile}: ${setting.why} (${setting.source})`;
-        return Object.entries(setting.set).map(([option, value]) => ({ service, file, section, option, value, why }));
+        const roles = setting.for === 'twin' && setting.forContainers ? { forContainers: setting.forContainers } : {};
+        return Object.entries(setting.set).map(([option, value]) => ({
+          service,
+          file,
+          section,
+          option,
+          value,
+          why,
+          ...roles,
+        }));
       }),
   );
 }

@@ -47,7 +47,7 @@ function whyPlain(cluster: Cluster): string | undefined {
 }
 
 function haveOwnKernel({ lab }: Cluster, hosts: readonly Host[]): boolean {
-  return hosts.every(({ name }) => lab?.ownKernel?.includes(name) === true);
+  return hosts.every(({ name }) => [...(lab?.ownKernel ?? []), ...(lab?.machines ?? [])].includes(name));
 }
 
 /** SSH, VIPs, floating IPs and BMCs. */

@@ -13,6 +13,7 @@ import { optionsFor } from './services.ts';
 import { FEW_PROCESSORS, NO_DISKS } from './services/shared.ts';
 import { twinAddresses } from './twin-addresses.ts';
 import { layLinks, layTuned } from './twin-links.ts';
+import { isMachine, machineDifferences, onlyMachines, sparingMachines } from './twin-machines.ts';
 import { CPU_BOUND_DEFAULTS, isCpuBound, slowTimers } from './twin-timers.ts';
 import { layTunnels } from './twin-tunnels.ts';
 
@@ -128,7 +129,9 @@ function layBackups(cluster: Cluster): TwinnedCluster {
 const UNSET = "hastack's default";
 
 function layServices(cluster: Cluster): TwinnedCluster {
-  const changes = optionsFor('twin').filter(({ service, file, option, value }) => {
+  const changes = optionsFor('twin').filter(({ service, file, option, value, forContainers }) => {
+    // DRBD's disk has the same name on a machine.
+    if (service !== 'drbd' && onlyMachines(cluster, forContainers)) return false;
     const options = own(cluster.services, service);
     return file === undefined && options !== undefined && shown(own(options, option)) !== shown(value);
   });
@@ -149,7 +152,11 @@ function layConfig(cluster: Cluster): TwinnedCluster {
         : setOption(current, { ...change, file, reason: why }),
     { cluster, differences: [] },
   );
-  return layLabConfig(laySlowTimers(laid));
+  const { cluster: slowed, differences } = laySlowTimers(laid);
+  return layLabConfig({
+    cluster: { ...slowed, overrides: sparingMachines(cluster, slowed.overrides) },
+    differences: [...machineDifferences(cluster), ...(onlyMachines(cluster) ? [] : differences)],
+  });
 }
 
 /** A value in the spec wins. */
@@ -296,6 +303,9 @@ function twinOf(cluster: Cluster, host: Host, bmc: Bmc | undefined): TwinHost {
   const management = cluster.uses.management === undefined ? undefined : own(host.addresses, cluster.uses.management);
   const sshAddress = management ?? host.sshAddress;
   const at = `hosts.${host.name}`;
+  const hasOsds = 'ceph' in cluster.services && host.roles.includes('storage');
+  // A rule without conditions takes every empty disk.
+  const devices = isMachine(cluster, host) && hasOsds ? {} : undefined;
   const differences = [
     ...changed(
       `${at}.ssh.address`,
@@ -307,10 +317,17 @@ function twinOf(cluster: Cluster, host: Host, bmc: Bmc | undefined): TwinHost {
       { real: boardText(host.bmc), twin: boardText(bmc) },
       'the lab gives every twin a Redfish BMC, so that power can be cut',
     ),
-    ...changed(`${at}.devices`, { real: host.devices, twin: undefined }, NO_DISKS),
+    ...changed(
+      `${at}.devices`,
+      { real: host.devices, twin: devices },
+      devices ? 'a machine has one empty disk' : NO_DISKS,
+    ),
   ];
   const { devices: _devices, ...rest } = host;
-  return { host: { ...rest, sshAddress, ...(bmc === undefined ? {} : { bmc }) }, differences };
+  return {
+    host: { ...rest, sshAddress, ...(devices === undefined ? {} : { devices }), ...(bmc === undefined ? {} : { bmc }) },
+    differences,
+  };
 }
 
 /** Networks for measurements and documentation (RFC 2544, RFC 5737): no cluster has hosts there. */

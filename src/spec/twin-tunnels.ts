@@ -5,6 +5,7 @@ import type { Cluster, Host, Network, TwinDifference } from '../model/cluster.ts
 import { hostsWithRole } from '../model/cluster.ts';
 import { overlaps } from './addresses.ts';
 import { twinAddresses } from './twin-addresses.ts';
+import { onlyMachines } from './twin-machines.ts';
 
 const NAME = 'tunnel';
 const INTERFACE = 'tun0';
@@ -22,6 +23,7 @@ export function layTunnels(
 } {
   const neutron = cluster.services['neutron'];
   if (neutron === undefined || neutron['datapath'] !== undefined) return { cluster, differences: [] };
+  if (onlyMachines(cluster, ['network', 'compute'])) return { cluster, differences: [] };
   if (neutron['backend'] === 'ovs' && neutron['dvr'] === true) return { cluster, differences: [] };
   const services = { ...cluster.services, neutron: { ...neutron, datapath: 'netdev' } };
   const datapath = {

@@ -5,7 +5,7 @@ import type { SpecPath } from './positions.ts';
 
 /** Paths of the mappings whose keys, and of the lists whose items, are hosts. */
 const BY_HOST = /^(hosts|config\.hosts|lab\.config\.hosts|services\.swift\.(devices|drain))$/;
-const HOST_LISTS = /^((services|vips)\..+\.(hosts|monitors)|lab\.ownKernel)$/;
+const HOST_LISTS = /^((services|vips)\..+\.(hosts|monitors)|lab\.(ownKernel|machines))$/;
 const MAY_BE_EMPTY = /^(services\.nova\.aggregates|lab)\./;
 
 export interface SmallerSpec {

@@ -128,7 +128,9 @@ function ofServices(spec: ClusterSpec): readonly Reference[] {
 }
 
 function ofLab({ lab }: ClusterSpec): readonly Reference[] {
-  return (lab?.ownKernel ?? []).map((name, index) => ({ kind: 'host', name, path: ['lab', 'ownKernel', index] }));
+  return (['ownKernel', 'machines'] as const).flatMap((key) =>
+    (lab?.[key] ?? []).map((name, index) => ({ kind: 'host' as const, name, path: ['lab', key, index] })),
+  );
 }
 
 function ofConfig(spec: ClusterSpec): readonly Reference[] {

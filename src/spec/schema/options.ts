@@ -147,6 +147,13 @@ export const lab = z
         'Hosts whose twins have a kernel of their own, as a server has: for disks that are mirrored or shared, for what a power cut takes from memory. They start three times slower.',
       )
       .meta({ title: 'a list of hosts', examples: ['[ctl1, ctl2]'] }),
+    machines: z
+      .array(value.reference)
+      .optional()
+      .describe(
+        "Hosts to rehearse as QEMU machines, with Debian's kernel, a boot loader, disks, a watchdog and production settings. Slow without KVM.",
+      )
+      .meta({ title: 'a list of hosts', examples: ['[cmp1]'] }),
     existingCeph: value.flag
       .optional()
       .describe(

@@ -34,8 +34,8 @@ export default service({
   },
   onTrial: { metrics: [true] },
   profiles: [
-    { for: 'twin', set: { devices: ['/var/lib/ceph/osd.img'] }, why: NO_DISKS },
-    { for: 'twin', set: { fileSize: 8192 }, why: LITTLE_MEMORY },
+    { for: 'twin', forContainers: ['storage'], set: { devices: ['/var/lib/ceph/osd.img'] }, why: NO_DISKS },
+    { for: 'twin', forContainers: ['storage'], set: { fileSize: 8192 }, why: LITTLE_MEMORY },
     {
       for: 'twin',
       in: ['ceph.conf', 'osd'],

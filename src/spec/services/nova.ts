@@ -112,7 +112,12 @@ export default service({
       why: 'many hosts are alike: instances spread over all of the best instead of the first one',
       source: MANUAL,
     },
-    { for: 'twin', set: { virtType: 'qemu', cpuModel: HOST_MODEL }, why: 'twins have no KVM: instances are emulated' },
+    {
+      for: 'twin',
+      forContainers: ['compute'],
+      set: { virtType: 'qemu', cpuModel: HOST_MODEL },
+      why: 'twins have no KVM: instances are emulated',
+    },
     {
       for: 'twin',
       in: ['haproxy.cfg', 'defaults'],

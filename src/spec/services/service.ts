@@ -61,7 +61,11 @@ export type Setting = {
   readonly set: Readonly<Record<string, OptionValue>>;
   readonly why: string;
 } & (
-  | { readonly for: 'twin' }
+  | {
+      readonly for: 'twin';
+      /** Of an option of the service: it is not needed when all hosts with one of these roles are machines. */
+      readonly forContainers?: readonly Role[];
+    }
   | {
       readonly for: Profile;
       /** Manual that the options and their effect are described in. */
