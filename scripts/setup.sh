@@ -114,6 +114,10 @@ need zip zip 'tests of archives'
 need systemd-journal-remote /lib/systemd/systemd-journal-remote 'tests: makes journals for the doctor'
 
 level=full
+need xorriso xorriso 'tests: installer ISOs'
+need mtools mformat 'tests: installer ISOs'
+need cpio cpio 'tests: installer ISOs'
+need fdisk sfdisk 'tests: a second disk that the installer must leave alone'
 need virt-v2v virt-v2v 'tests: importing a VMware guest'
 need nbdkit nbdkit 'tests: virt-v2v runs it'
 need libnbd-bin nbdcopy 'tests: virt-v2v runs it'

@@ -17,6 +17,7 @@ import { familiarCommand, familiarFlag } from './familiar.ts';
 import { cloudRoutes } from './cloud/routes.ts';
 import { commandMap } from './help.ts';
 import { hostRoutes } from './host/routes.ts';
+import { imageCommand } from './image.ts';
 import { initCommand } from './init.ts';
 import { instanceRoutes } from './instance/routes.ts';
 import { internalCompleteCommand } from './internal-complete.ts';
@@ -68,6 +69,7 @@ const GROUPS = {
   },
   'TRY IT ON THIS MACHINE': { rehearse: rehearseCommand, lab: labRoutes },
   'DEPLOY AND OPERATE': {
+    image: imageCommand,
     plan: planCommand,
     apply: applyCommand,
     status: statusCommand,

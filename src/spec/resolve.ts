@@ -153,6 +153,7 @@ function resolveHost({ name, host, networks, uses, defaults }: HostInput): Host 
     ...given('bmc', resolveBmc(at, host.bmc, defaults)),
     ...given('watchdog', host.watchdog === true ? true : undefined),
     ...given('devices', host.devices),
+    ...given('systemDisk', host.systemDisk),
     sshAddress: defaults.take([...at, 'ssh', 'address'], host.ssh?.address, { value: sshAddress, why }),
   };
 }

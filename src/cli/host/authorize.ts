@@ -1,13 +1,10 @@
 // hastack host authorize: from the password of a fresh Debian install to the key login that all other commands need.
-import { join } from 'node:path';
-import type { SshOptions } from '../../model/cluster.ts';
 import { HastackError } from '../../model/error.ts';
-import { publicKeyIn } from '../../remote/authorize.ts';
 import { command } from '../command.ts';
 import type { Call } from '../command.ts';
+import { keyFlag, operatorKey } from '../public-key.ts';
 import { prepareRun } from '../run-input.ts';
 import { specArgument } from '../spec-argument.ts';
-import type { World } from '../world.ts';
 
 interface Flags {
   readonly user?: string;
@@ -31,13 +28,7 @@ export const hostAuthorizeCommand = command<Flags, [string]>({
       placeholder: 'NAME',
       brief: 'User who can log in with a password; ssh.user unless given',
     },
-    key: {
-      kind: 'parsed',
-      parse: String,
-      optional: true,
-      placeholder: 'FILE',
-      brief: 'Public key; that of ssh.identity, or the usual one in ~/.ssh, unless given',
-    },
+    key: keyFlag,
   },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: authorize,
@@ -54,7 +45,7 @@ async function authorize(call: Call<Flags>, spec: string): Promise<number> {
   if ('entered' in prepared) return prepared.entered;
   const { input } = prepared;
   const { ssh } = input.access ?? input.cluster;
-  const key = await readKey(world, flags.key === undefined ? usualKeys(world, ssh) : [flags.key]);
+  const key = await operatorKey(world, ssh, flags.key);
   if (!world.interactive) {
     throw new HastackError({ code: 'usage', message: 'passwords need a terminal', hint: 'run this command in one' });
   }
@@ -69,29 +60,4 @@ async function authorize(call: Call<Flags>, spec: string): Promise<number> {
   );
   world.stdout.write(flags.json ? `${JSON.stringify({ hosts })}\n` : lines.join(''));
   return hosts.some(({ outcome }) => outcome === 'failed') || input.signal?.aborted === true ? 1 : 0;
-}
-
-function usualKeys({ env }: World, { identityFile }: SshOptions): readonly string[] {
-  if (identityFile !== undefined) return [`${identityFile}.pub`];
-  return ['ed25519', 'ecdsa', 'rsa'].map((kind) => join(env['HOME'] ?? '', '.ssh', `id_${kind}.pub`));
-}
-
-/** The first of them that is there. */
-async function readKey({ files }: World, paths: readonly string[]): Promise<string> {
-  for (const path of paths) {
-    const text = await files.readIfThere(path);
-    if (text === undefined) continue;
-    const key = publicKeyIn(text);
-    if (key !== undefined) return key;
-    throw new HastackError({
-      code: 'usage',
-      message: `${path} is not one public key`,
-      hint: 'name the .pub file of your key',
-    });
-  }
-  throw new HastackError({
-    code: 'usage',
-    message: `there is no public key at ${paths.join(', ')}`,
-    hint: 'make one with ssh-keygen, or name it with --key',
-  });
 }

@@ -111,6 +111,17 @@ export const host = z
     devices: devices
       .optional()
       .describe('Disks for Ceph or DRBD on this host; overrides `services.ceph.devices` or `services.drbd.devices`.'),
+    systemDisk: z
+      .string()
+      .regex(/^(?:\/dev\/disk\/by-(?:id|path)\/[\w.:+@#=-]+|\w[\w .:+-]*)$/)
+      .optional()
+      .describe(
+        'Disk that `hastack image` installs Debian on. Names like /dev/sda are refused: they change between boots.',
+      )
+      .meta({
+        title: "a disk's serial number, WWN, or link in /dev/disk/by-id or by-path",
+        examples: ['S4EVNX0M123456', '/dev/disk/by-path/pci-0000:00:17.0-ata-1'],
+      }),
     bmc: bmc.optional().describe('Its baseboard management controller, for power control and fencing.'),
     watchdog: value.flag
       .optional()
