@@ -36,6 +36,8 @@ export interface BackupStream {
   staged(target: RestoreTarget): Script;
   /** Takes the content from standard input and lays it beside what is in use. Nothing in use is touched. */
   stage(target: RestoreTarget): string;
+  /** Removes what `stage` has left, where that is large. */
+  readonly unstage?: Script;
   /** Puts the staged content in place. Then `facts` must agree, then `finish`. Each may be run twice. */
   replace(target: RestoreTarget): readonly MemberStep[];
   finish(target: RestoreTarget): readonly MemberStep[];

@@ -29,7 +29,7 @@ def in_ceph(backend: configparser.SectionProxy) -> Sizes:
 def on_nfs(backend: configparser.SectionProxy) -> Sizes:
     shares = [path for path in Path(backend["nfs_mount_point_base"]).glob("*") if path.is_mount()]
     if not shares:
-        sys.exit("Cinder's NFS share is not mounted")
+        sys.exit(f"mount Cinder's NFS share on a directory in {backend['nfs_mount_point_base']}")
     for share in shares:
         for path in share.iterdir():
             if VOLUME.fullmatch(path.name):

@@ -17,6 +17,7 @@ import {
   forgetRestore,
   stageCopy,
   stagedCopy,
+  unstageCopy,
   WORK_DIRECTORY,
 } from '../shared/database-copy.ts';
 import { SCRATCH_SCRIPTS } from '../shared/database-scratch.ts';
@@ -46,6 +47,7 @@ function stream(hosts: readonly string[]): BackupStream {
     export: () => EXPORT,
     staged: (target) => stagedCopy(DATA, target),
     stage: (target) => stageCopy(DATA, target),
+    unstage: unstageCopy(DATA),
     replace: ({ host, key }) => [
       ...hosts.filter((each) => each !== host).map(stopStep),
       stopStep(host),

@@ -15,6 +15,7 @@ import {
   exchangeCopy,
   stageCopy,
   stagedCopy,
+  unstageCopy,
   WORK_DIRECTORY,
 } from '../shared/database-copy.ts';
 import { SCRATCH_SCRIPTS } from '../shared/database-scratch.ts';
@@ -41,6 +42,7 @@ export function mariadbBackup(ctx: ClusterContext): Backup {
       export: () => EXPORT,
       staged: (target) => stagedCopy(DATA, target),
       stage: (target) => `${MIRROR_IS_HERE}\n${stageCopy(DATA, target)}`,
+      unstage: unstageCopy(DATA),
       replace: (target) => [exchangeStep(target, units)],
       finish: ({ host }) =>
         units.users.length === 0

@@ -6,6 +6,14 @@ from xml.etree import ElementTree
 import libvirt
 
 
+def volume_file(disk: ElementTree.Element) -> dict[str, str] | None:
+    """Of a volume on NFS: the file that the guest writes to. Each snapshot begins a new one."""
+    volume, source, driver = disk.findtext("serial"), disk.find("source[@file]"), disk.find("driver")
+    if volume is None or source is None or driver is None:
+        return None
+    return {"volume": volume, "name": source.attrib["file"].rsplit("/", 1)[-1], "format": driver.attrib["type"]}
+
+
 def describe(domain: Any) -> dict[str, Any] | None:
     """None for a domain that Nova did not define."""
     root = ElementTree.fromstring(domain.XMLDesc())
@@ -21,6 +29,7 @@ def describe(domain: Any) -> dict[str, Any] | None:
         "diskGiB": int(nova.findtext("{*}flavor/{*}disk", "0")),
         # Nova gives the disk of a volume the volume's id as its serial number.
         "volumes": [serial.text for serial in root.findall("devices/disk/serial")],
+        "files": [file for disk in root.findall("devices/disk") if (file := volume_file(disk)) is not None],
         "macs": [mac.get("address") for mac in root.findall("devices/interface/mac")],
     }
 

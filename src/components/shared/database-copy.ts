@@ -47,6 +47,10 @@ export function stagedCopy(data: string, { key }: RestoreTarget): Script {
   return { text: sh`grep -qsxF -e ${key} ${`${data}.restore.ready`} ${`${data}/${MARK}`}` };
 }
 
+export function unstageCopy(data: string): Script {
+  return { text: sh`rm -rf ${`${data}.restore.ready`} ${`${data}.restore`}`, timeout: 600 };
+}
+
 /** A program: takes the stream of a backup from standard input. */
 export function stageCopy(data: string, { key, contentBytes }: RestoreTarget): string {
   const stage = `${data}.restore`;

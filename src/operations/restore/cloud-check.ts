@@ -2,9 +2,9 @@
 // guest on the disk of a moved instance, and extending a volume that has grown cuts it.
 import type { ClusterContext } from '../../model/component.ts';
 import { HastackError } from '../../model/error.ts';
-import { sh } from '../../remote/shell.ts';
-import { note } from '../backup/tools.ts';
+import { ask, note } from '../backup/tools.ts';
 import type { BackupTools } from '../backup/tools.ts';
+import { correctionsOf } from './corrections.ts';
 import { anythingAtRisk, describeDifference, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { readInventory } from './inventory.ts';
@@ -43,30 +43,24 @@ export async function checkCloud(tools: BackupTools, input: CheckInput): Promise
     corrections: [...own, ...scripts].join('\n'),
   });
   if (!isCloud) return { ...NOTHING_TO_CHECK, gate: { part, decide: async () => pass() } };
+  // An interrupted attempt may have staged a copy, and the disk needs room for only one.
+  if (part.backup.stream?.unstage !== undefined) await ask(tools, part.host, part.backup.stream.unstage);
   const records = await readRecords(tools, restoring, part);
-  const compare = async (accepted: (difference: Difference) => boolean): Promise<CloudCheck> => {
+  const compare = async (accepted: (difference: Difference) => boolean) => {
     note(tools, part.host, "comparing the backup's instances and volumes with the hypervisors and the storage");
     const inventory = await readInventory(tools, ctx);
     const differences = differencesOf(records, inventory);
     const refused = anythingAtRisk(inventory) ? differences.filter((each) => each.unsafe || !accepted(each)) : [];
-    return { differences, refusal: refused.length > 0 ? refusalOf(refused) : undefined };
+    return { inventory, differences, refusal: refused.length > 0 ? refusalOf(refused) : undefined };
   };
   const planned = await compare(() => accept);
   const shown = new Set(planned.differences.map(describeDifference));
   const decide = async (): Promise<Verdict> => {
     if (planned.refusal !== undefined) return { refusal: planned.refusal };
-    const { differences, refusal } = await compare((each) => shown.has(describeDifference(each)));
-    return refusal === undefined ? pass(sizeCorrections(differences)) : { refusal };
+    const { inventory, refusal } = await compare((each) => shown.has(describeDifference(each)));
+    return refusal === undefined ? pass(correctionsOf(records, inventory)) : { refusal };
   };
-  return { ...planned, gate: { part, decide } };
-}
-
-/** Cinder resizes to what the owner asks for without reading the present size, so a smaller record could cut a volume. */
-function sizeCorrections(differences: readonly Difference[]): string {
-  return differences
-    .filter(({ sizeGiB }) => sizeGiB !== undefined)
-    .map(({ id, sizeGiB }) => sh`mariadb -e ${`UPDATE cinder.volumes SET size = ${sizeGiB} WHERE id = '${id}'`}`)
-    .join('\n');
+  return { differences: planned.differences, refusal: planned.refusal, gate: { part, decide } };
 }
 
 function refusalOf(differences: readonly Difference[]): HastackError {
@@ -75,6 +69,6 @@ function refusalOf(differences: readonly Difference[]): HastackError {
   return new HastackError({
     code: 'refused',
     message: ['nothing was restored, because the cloud differs from this backup:', ...lines].join('\n  '),
-    hint: 'Restore a newer backup, or undo these changes. Otherwise shut down the marked guests with `virsh shutdown ID`, so that none can run twice, and add --accept-differences. See "If the cloud has changed" in docs/guide/backup.md.',
+    hint: 'Restore a newer backup, or undo these changes. Otherwise shut down the marked guests with `virsh shutdown ID` and power off compute hosts that cannot be read, so that none can run twice, and add --accept-differences. See "If the cloud has changed" in docs/guide/backup.md.',
   });
 }

@@ -7,12 +7,19 @@ export interface Difference {
   readonly id: string;
   /** The owner's text. */
   readonly name: string;
-  readonly change: 'moved' | 'resized' | 'started' | 'stopped' | 'attachments' | 'created' | 'deleted' | 'unknown';
+  readonly change:
+    | 'moved'
+    | 'resized'
+    | 'started'
+    | 'stopped'
+    | 'attachments'
+    | 'snapshot'
+    | 'created'
+    | 'deleted'
+    | 'unknown';
   readonly detail: string;
-  /** The guest runs on a disk that the old records let a second guest open. */
+  /** No flag overrides it: a second guest could open the disk of a running one, or a volume could be truncated. */
   readonly unsafe?: true;
-  /** Of a resized volume, today. */
-  readonly sizeGiB?: number;
 }
 
 type Change = Pick<Difference, 'change' | 'detail' | 'unsafe'>;
@@ -23,7 +30,7 @@ const NOT_RUNNING = new Set(['stopped', 'suspended', 'shelved', 'soft-delete']);
 /** Statuses in which a volume may never have existed on the storage. */
 const NOT_STORED = new Set(['creating', 'error', 'error_deleting']);
 
-export function differencesOf(records: Records, { guests, volumes }: Inventory): readonly Difference[] {
+export function differencesOf(records: Records, { guests, volumes, storeShrinks }: Inventory): readonly Difference[] {
   const unread = (what: string, listing: Listing<unknown>): readonly Difference[] =>
     listing.unread.map(({ host, reason }) => ({
       subject: 'host',
@@ -34,7 +41,7 @@ export function differencesOf(records: Records, { guests, volumes }: Inventory):
     }));
   return [
     ...unread('guests', guests),
-    ...unread('volumes', volumes),
+    ...unread('volumes', volumes).map((each) => ({ ...each, ...unsafeIf(storeShrinks) })),
     ...instanceDifferences(records, guests),
     ...volumeDifferences(records.volumes, volumes),
   ];
@@ -48,21 +55,18 @@ export function anythingAtRisk({ guests, volumes }: Inventory): boolean {
 export function describeDifference({ subject, id, name, detail, unsafe }: Difference): string {
   // Quoted: a name may hold control characters.
   const named = name === '' || name === id ? id : `${JSON.stringify(name).replaceAll(/\p{C}/gu, '?')} (${id})`;
-  return `${subject} ${named}: ${detail}${unsafe ? ' (running: must be shut down first)' : ''}`;
+  const required = subject === 'host' ? 'must be fixed first' : 'running: must be shut down first';
+  return `${subject} ${named}: ${detail}${unsafe ? ` (${required})` : ''}`;
 }
 
 function instanceDifferences({ instances, volumes }: Records, guests: Listing<Guest>): readonly Difference[] {
   const known = new Set(instances.map(({ id }) => id));
   const knownVolumes = new Set(volumes.map(({ id }) => id));
-  const unread = new Set<string | null>(guests.unread.map(({ host }) => host));
+  const unread = guests.unread.map(({ host }) => host);
   const changed = instances.flatMap((record) => {
-    const own = guests.found.filter(({ id }) => id === record.id);
-    if (own.length === 0 && (record.host === null || record.state === 'error' || unread.has(record.host))) return [];
-    return changesOf(record, own, knownVolumes).map((change) => ({
-      id: record.id,
-      name: record.name ?? '',
-      ...change,
-    }));
+    const guest = guestOf(record, guests.found);
+    const changes = guest === undefined ? absenceOf(record, unread) : changesOf(record, guest, knownVolumes);
+    return changes.map((change) => ({ id: record.id, name: record.name ?? '', ...change }));
   });
   const created = guests.found
     .filter(({ id }) => !known.has(id))
@@ -76,16 +80,13 @@ function instanceDifferences({ instances, volumes }: Records, guests: Listing<Gu
   return [...changed, ...created].map((each) => ({ subject: 'instance', ...each }));
 }
 
-function changesOf(
-  record: InstanceRecord,
-  guests: readonly Guest[],
-  knownVolumes: ReadonlySet<string>,
-): readonly Change[] {
-  const elsewhere = guests.filter(({ host }) => host !== record.host);
-  // A stopped guest may be the definition that an evacuation left behind on the failed host.
-  const guest =
-    elsewhere.find(({ running }) => running) ?? guests.find(({ host }) => host === record.host) ?? elsewhere[0];
-  if (guest === undefined) return [{ change: 'deleted', detail: 'deleted or shelved since the backup' }];
+function absenceOf({ host, state }: InstanceRecord, unread: readonly string[]): readonly Change[] {
+  if (host === null || state === 'error' || unread.includes(host)) return [];
+  if (unread.length > 0) return [{ change: 'unknown', detail: `not found; it may be on ${unread.join(' or ')}` }];
+  return [{ change: 'deleted', detail: 'deleted or shelved since the backup' }];
+}
+
+function changesOf(record: InstanceRecord, guest: Guest, knownVolumes: ReadonlySet<string>): readonly Change[] {
   const changes: Change[] = [];
   if (guest.host !== record.host)
     changes.push({
@@ -111,10 +112,27 @@ function changesOf(
   return [
     ...changes,
     ...without(guest.volumes, record.volumes).map((id) => attached('volume', id)),
-    ...without(record.volumes, guest.volumes).map((id) => detached('volume', id)),
+    // A rescue leaves the volumes out.
+    ...without(record.state === 'rescued' ? [] : record.volumes, guest.volumes).map((id) => detached('volume', id)),
+    ...staleFiles(record, guest).map(({ volume }): Change => ({
+      change: 'snapshot',
+      detail: `the snapshots of volume ${volume} have changed`,
+    })),
     ...without(guest.macs, record.macs).map((mac) => attached('port', mac)),
     ...without(record.macs, guest.macs).map((mac) => detached('port', mac)),
   ];
+}
+
+/** A stopped guest on another host may be the definition that an evacuation left behind, so it comes last. */
+export function guestOf(record: InstanceRecord, guests: readonly Guest[]): Guest | undefined {
+  const own = guests.filter(({ id }) => id === record.id);
+  const elsewhere = own.filter(({ host }) => host !== record.host);
+  return elsewhere.find(({ running }) => running) ?? own.find(({ host }) => host === record.host) ?? elsewhere[0];
+}
+
+/** Files of attached NFS volumes, where the record names another one. */
+export function staleFiles(record: InstanceRecord, guest: Guest): Guest['files'] {
+  return guest.files.filter(({ volume, name }) => record.volumes.includes(volume) && !record.files.includes(name));
 }
 
 function unsafeIf(unsafe: boolean): Pick<Difference, 'unsafe'> {
@@ -136,8 +154,7 @@ function volumeDifferences(records: readonly VolumeRecord[], stored: Listing<Sto
     const about = { subject: 'volume', id, name: name ?? '' } as const;
     const size = sizes.get(storageId);
     if (size === sizeGiB) return [];
-    if (size !== undefined)
-      return [{ ...about, change: 'resized', detail: `resized from ${sizeGiB} to ${size} GiB`, sizeGiB: size }];
+    if (size !== undefined) return [{ ...about, change: 'resized', detail: `resized from ${sizeGiB} to ${size} GiB` }];
     if (NOT_STORED.has(status) || stored.unread.length > 0) return [];
     return [{ ...about, change: 'deleted', detail: 'deleted or migrated since the backup' }];
   });

@@ -16,6 +16,8 @@ export interface Guest {
   readonly memoryMiB: number;
   readonly diskGiB: number;
   readonly volumes: readonly string[];
+  /** Of its volumes on NFS. */
+  readonly files: readonly { readonly volume: string; readonly name: string; readonly format: string }[];
   readonly macs: readonly string[];
 }
 
@@ -33,6 +35,8 @@ export interface Listing<T> {
 export interface Inventory {
   readonly guests: Listing<Guest>;
   readonly volumes: Listing<StoredVolume>;
+  /** Cinder's Ceph and NFS drivers shrink a volume when they are asked for less than it has; LVM's does not. */
+  readonly storeShrinks: boolean;
 }
 
 const LIST_SECONDS = 600;
@@ -44,9 +48,10 @@ export async function readInventory(tools: BackupTools, ctx: ClusterContext): Pr
     listOn<StoredVolume>(tools, hostsOf('cinder'), listVolumes),
   ]);
   // Every host sees all volumes of Ceph or NFS, so one answer is enough.
-  const complete = volumeStore(ctx.cluster) !== 'lvm' && volumes.unread.length < hostsOf('cinder').length;
+  const shared = volumeStore(ctx.cluster) !== 'lvm';
+  const complete = shared && volumes.unread.length < hostsOf('cinder').length;
   const found = [...new Map(volumes.found.map((volume) => [volume.id, volume])).values()];
-  return { guests, volumes: { found, unread: complete ? [] : volumes.unread } };
+  return { guests, volumes: { found, unread: complete ? [] : volumes.unread }, storeShrinks: shared };
 }
 
 async function listOn<T>(tools: BackupTools, hosts: readonly string[], program: string): Promise<Listing<T>> {

@@ -16,6 +16,8 @@ export interface InstanceRecord {
   readonly memoryMiB: number;
   readonly diskGiB: number;
   readonly volumes: readonly string[];
+  /** Names of the files that Nova opens for its volumes on NFS. */
+  readonly files: readonly string[];
   readonly macs: readonly string[];
 }
 
@@ -35,6 +37,7 @@ export interface Records {
 interface Attached {
   readonly instance: string;
   readonly id: string;
+  readonly file?: string | null;
 }
 
 /** By table: the fields of one JSON object per row, and which rows. */
@@ -43,7 +46,10 @@ const QUERIES = {
     `'id', uuid, 'name', display_name, 'host', host, 'state', vm_state, 'vcpus', vcpus, 'memoryMiB', memory_mb, 'diskGiB', root_gb`,
     'deleted = 0',
   ],
-  'nova.block_device_mapping': [`'instance', instance_uuid, 'id', volume_id`, 'deleted = 0 AND volume_id IS NOT NULL'],
+  'nova.block_device_mapping': [
+    `'instance', instance_uuid, 'id', volume_id, 'file', JSON_VALUE(connection_info, '$.data.name')`,
+    'deleted = 0 AND volume_id IS NOT NULL',
+  ],
   'neutron.ports': [`'instance', device_id, 'id', mac_address`, `device_owner LIKE 'compute:%'`],
   'cinder.volumes': [
     `'id', id, 'storageId', COALESCE(_name_id, id), 'name', display_name, 'status', status, 'sizeGiB', size`,
@@ -73,13 +79,14 @@ export async function readRecords(
     const ports = await rows<Attached>('neutron.ports');
     const instances = (await rows<InstanceRecord>('nova.instances')).map((instance) => ({
       ...instance,
-      volumes: attachedTo(instance.id, volumes),
-      macs: attachedTo(instance.id, ports),
+      volumes: attachedTo(instance.id, volumes).map(({ id }) => id),
+      files: attachedTo(instance.id, volumes).flatMap(({ file }) => file ?? []),
+      macs: attachedTo(instance.id, ports).map(({ id }) => id),
     }));
     return { instances, volumes: await rows<VolumeRecord>('cinder.volumes') };
   });
 }
 
-function attachedTo(instance: string, all: readonly Attached[]): readonly string[] {
-  return all.filter((each) => each.instance === instance).map(({ id }) => id);
+function attachedTo(instance: string, all: readonly Attached[]): readonly Attached[] {
+  return all.filter((each) => each.instance === instance);
 }

@@ -121,6 +121,8 @@ async function passGate(tools: BackupTools, restoring: Restoring): Promise<void>
   await removeMarks(tools, restoring, 'stop-*.done');
   for (const { host, script } of startSteps(units, directoryOf(restoring))) await ask(tools, host, script);
   restoring.abandoned();
+  const { unstage } = gate.part.backup.stream ?? {};
+  if (unstage !== undefined) await ask(tools, gate.part.host, unstage);
   await removeMarks(tools, restoring);
   throw verdict.refusal;
 }
