@@ -7,6 +7,7 @@ import { consoleRun } from '../../src/lab/console.ts';
 import { checkCloudContract } from '../support/cloud-contract.ts';
 import { applyAgain, growCourse, removeProject, verify } from './support/cloud-steps.ts';
 import { MINUTES } from './support/lab-tools.ts';
+import { restoreSteps } from './support/restore-steps.ts';
 import { whileDamaged } from './support/tenant/damage.ts';
 import { assertTenantIntact, moveIn } from './support/tenant/tenant.ts';
 import { TestCloud } from './support/test-cloud.ts';
@@ -26,6 +27,7 @@ describe('a small cloud in use', { timeout: 40 * MINUTES }, () => {
   });
   it('the tenant moves in', async () => moveIn(await cloud.lab()));
   it('verify passes', async () => verify(cloud));
+  describe('restoring a cloud that has changed', () => restoreSteps(() => cloud));
   it('a course grows and keeps its students', async () => growCourse(cloud));
   it('a project is removed with its instance and network', async () => removeProject(cloud, 'p1'));
   it('a second apply changes nothing', async () => applyAgain(cloud));

@@ -1,18 +1,15 @@
-// A control-plane restore on a cloud that has changed since the backup, while the resident tenant writes. In order.
-//   HASTACK_TWINS=cluster.yaml npm run real -- test/real/restore-cloud.test.ts      (twins of specs/small-cloud.yaml)
-import { readFile, rm } from 'node:fs/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { consoleRun } from '../../src/lab/console.ts';
-import type { RestoreResult } from '../../src/operations/restore/flow.ts';
-import { MINUTES, scratch, until } from './support/lab-tools.ts';
-import { TWINS } from './support/running-twins.ts';
-import { type StockClient, stockClient } from './support/stock-client.ts';
-import { withResidentTenant } from './support/tenant/hooks.ts';
-import { TestCloud } from './support/test-cloud.ts';
+// A control-plane restore on twins of specs/small-cloud.yaml that have changed since the backup. The tests run in order.
+import { rm } from 'node:fs/promises';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { consoleRun } from '../../../src/lab/console.ts';
+import type { RestoreResult } from '../../../src/operations/restore/flow.ts';
+import { MINUTES, scratch, until } from './lab-tools.ts';
+import { type StockClient, stockClient } from './stock-client.ts';
+import type { TestCloud } from './test-cloud.ts';
 
 const HOSTS = ['srv1', 'srv2'];
 
-describe.runIf(TWINS !== undefined)('restoring a cloud that has changed', { timeout: 20 * MINUTES }, () => {
+export function restoreSteps(opened: () => TestCloud): void {
   let cloud: TestCloud;
   let admin: StockClient;
   let backups: string;
@@ -27,17 +24,15 @@ describe.runIf(TWINS !== undefined)('restoring a cloud that has changed', { time
   };
 
   beforeAll(async () => {
-    cloud = await TestCloud.open(await readFile(new URL('specs/small-cloud.yaml', import.meta.url), 'utf8'));
+    cloud = opened();
     admin = stockClient(await cloud.lab());
     backups = await scratch();
   });
-  withResidentTenant();
   afterAll(async () => {
     if (ids.server !== '') await admin.run(`server delete --wait ${ids.server}`);
     if (ids.volume !== '') await admin.run(`volume delete ${ids.volume}`);
     admin.close();
     await rm(backups, { recursive: true });
-    await cloud.close();
   }, 5 * MINUTES);
 
   it('finds no difference right after a backup', async () => {
@@ -83,4 +78,4 @@ describe.runIf(TWINS !== undefined)('restoring a cloud that has changed', { time
     await expect(admin.run(`volume set --size 2 ${ids.volume}`)).rejects.toThrow();
     expect(await onHost('srv1', `rbd info volumes/volume-${ids.volume}`)).toContain('size 3 GiB');
   });
-});
+}
