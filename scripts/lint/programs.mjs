@@ -6,18 +6,7 @@ export const PROGRAM_LINES = 15;
 /** Style sheets and the text of a spec. */
 const NOT_PROGRAMS = ['console/style/console.ts', 'spec/presets/text.ts'];
 
-/** Their programs have yet to be moved. Do not add to this list. */
-const NOT_YET_MOVED = [
-  'lab/delay.ts',
-  'lab/golden-scripts.ts',
-  'lab/guest-files.ts',
-  'lab/guest-scripts.ts',
-  'lab/kernel-scripts.ts',
-  'lab/kernel-twin-scripts.ts',
-  'lab/start-script.ts',
-];
-
 /** @param {string} file Path below src/. */
 export function mayEmbed(file) {
-  return NOT_PROGRAMS.includes(file) || NOT_YET_MOVED.includes(file);
+  return NOT_PROGRAMS.includes(file);
 }

@@ -3,6 +3,7 @@
 //   console  starts the out-of-band console, then systemd
 //   serve    the console itself: ssh on a card of its own, in namespaces of its own
 // Manuals: switch_root(8), unshare(1), sshd_config(5).
+import kernelTwinInit from '#programs/lab/kernel-twin-init.sh';
 
 /**
  * Parameters: root, a processor, then the kernel's. The kernel and the program that it runs wait for each other at every call:
@@ -26,25 +27,7 @@ export const RESTART_SCRIPT = `#!/bin/sh
 exit 133
 `;
 
-export const INIT_SCRIPT = `#!/bin/sh -eu
-export PATH=/usr/sbin:/usr/bin:/sbin:/bin
-mount -t proc proc /proc
-mount -t sysfs sysfs /sys
-# What a twin has written outlives it in the machine's page cache: no need to wait for the machine's disk.
-for cache in /sys/block/ubd*/queue/write_cache; do echo 'write through' > "$cache"; done
-while read -r card name; do [ "$card" = "$name" ] || ip link set dev "$card" name "$name"; done < /run/cards
-mount -o noatime /dev/ubda /mnt
-rm -rf /mnt/work
-mkdir /mnt/work
-mount -o ro /dev/ubdc /srv
-mount -t overlay hastack-twin -o lowerdir=/srv,upperdir=/mnt/upper,workdir=/mnt/work /media
-mkdir -p /media/usr/lib/modules
-mount --bind /run/kernel/modules/lib/modules /media/usr/lib/modules
-mount -t tmpfs -o mode=0755,nosuid,nodev tmpfs /media/run
-mkdir -m 0700 /media/run/console
-cp /run/console /run/serve /run/sshd_config /run/authorized_keys /run/console-card /media/run/console/
-exec switch_root /media /run/console/console
-`;
+export const INIT_SCRIPT = kernelTwinInit;
 
 /** Neither the twin's firewall nor its neutron agents see the card of the console. */
 export const CONSOLE_SCRIPT = `#!/bin/sh -u

@@ -1,6 +1,7 @@
 // What a machine is made from, cached for all labs: its installed disk, and Debian 13's QEMU to run it.
 // The packages are installed outside the emulator, where they take minutes instead of half an hour.
 import { join } from 'node:path';
+import diskScript from '#programs/lab/machine-disk.sh';
 import type { Lab } from './context.ts';
 import { type GoldenRequest, build, goldenImage } from './golden.ts';
 import { digest } from './names.ts';
@@ -31,7 +32,6 @@ const EMULATOR_PACKAGES = ['ovmf', 'qemu-system-x86'];
 export const MACHINE_DISK_GIB = 128;
 
 export async function machineImage(lab: Lab, request: GoldenRequest): Promise<MachineImage> {
-  const { default: diskScript } = await import('#programs/lab/machine-disk.sh');
   const emulator = await goldenImage(lab, { ...request, packages: EMULATOR_PACKAGES });
   const { key, layers } = await goldenImage(lab, { ...request, packages: [...request.packages, ...SERVER_PACKAGES] });
   const directory = join(lab.cacheDir, 'golden', `machine-${digest(`${key}${diskScript}${MACHINE_DISK_GIB}`, 16)}`);

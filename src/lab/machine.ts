@@ -6,6 +6,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import qemuScript from '#programs/lab/machine-qemu.sh';
 import type { Lab, Twin } from './context.ts';
 import { consoleLink } from './kernel-twin.ts';
 import { digest, pinnedMac } from './names.ts';
@@ -28,7 +29,6 @@ export async function machineProgram(
   { nics, memoryMiB }: { readonly nics: readonly Nic[]; readonly memoryMiB: number },
 ): Promise<readonly string[]> {
   await mkdir(lab.names.consoleDir, { recursive: true, mode: 0o700 });
-  const { default: qemuScript } = await import('#programs/lab/machine-qemu.sh');
   await writeFile(join(twin.paths.root, 'qemu.sh'), qemuScript);
   const has = (file: string): boolean => existsSync(join(twin.paths.root, file));
   const { name } = twin.host;

@@ -2,6 +2,10 @@
 // twins with a kernel of their own; both are given first: cgroups of launcher, container and memory ('' for none), for how many
 // seconds a boot may yield at most (0: not at all); then what their root is made of; then the program that is the twin.
 // The copies of other labs' namespace files in this mount namespace would keep those namespaces alive.
+import twinMemoryView from '#programs/lab/twin-memory-view.sh';
+import twinRun from '#programs/lab/twin-run.sh';
+import twinStartKernel from '#programs/lab/twin-start-kernel.sh';
+import { fill } from '../lib/fill.ts';
 
 export const YIELDING_NICENESS = 10;
 
@@ -19,65 +23,11 @@ for other in /run/netns/*; do umount -l "$other" 2>/dev/null || true; done
 // last until it uses less than half a processor though it could have more: cpu.pressure says how much of the time something
 // of it waited for one; kernels without it are given all the time. Threads have priorities of their own: cgroup.threads,
 // not cgroup.procs.
-const RUN = `
-catch_up() {
-  waited=0 last=0
-  while [ "$waited" -lt "$patience" ]; do
-    sleep 5
-    waited=$((waited + 5))
-    used=$(sed -n 's/^usage_usec //p' "$container/cpu.stat" 2>/dev/null || true)
-    [ -n "$used" ] || return 0
-    pressed=$(sed -n 's/^some avg10=\\([0-9]*\\).*/\\1/p' "$container/cpu.pressure" 2>/dev/null || true)
-    [ "$waited" -lt 30 ] || [ $((used - last)) -ge 2500000 ] || [ "\${pressed:-100}" -ge 60 ] || break
-    last=$used
-  done
-  # Twice, for what was started meanwhile by something that still came last.
-  for pass in 1 2; do
-    find "$container" -name cgroup.threads -exec cat '{}' + | xargs -r renice -n 0 -p
-  done > /dev/null 2>&1 || true
-}
-
-# The disk is guarded by the caller; lock files of nspawn would stay behind after a power cut.
-export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 SYSTEMD_NSPAWN_LOCK=0
-while :; do
-  mkdir -p "$container"
-  code=0 niceness=0 catching_up=
-  if [ "$patience" -gt 0 ]; then
-    niceness=${YIELDING_NICENESS}
-    # It stays until it is ended below: its number might be another process's by then.
-    { catch_up || :; exec sleep infinity; } &
-    catching_up=$!
-  fi
-  sh -c 'echo $$ > "$1/cgroup.procs"; shift; exec nice -n "$@"' twin "$container" "$niceness" "$@" || code=$?
-  [ -z "$catching_up" ] || kill "$catching_up" 2>/dev/null || true
-  [ "$code" = 133 ] || exit "$code"
-  # A process that is just ending keeps its group for a moment.
-  tries=0
-  until find "$container" -depth -type d -exec rmdir '{}' +; do
-    tries=$((tries + 1))
-    [ "$tries" -lt 100 ] || exit 1
-    sleep 0.1
-  done
-done
-`;
+const RUN = fill(twinRun, { YIELDING_NICENESS });
 
 // LXCFS makes /proc/meminfo show the twin's limit and usage; without LXCFS or FUSE the twin sees the machine's memory.
 // nspawn resolves the source of a mount below /proc inside the container, hence two bind mounts.
-const MEMORY_VIEW = `
-view=$merged.lxcfs
-if command -v lxcfs >/dev/null && [ -c /dev/fuse ]; then
-  mkdir -p "$view"
-  setpriv --pdeathsig KILL lxcfs -f -p "$view.pid" "$view" >"$view.log" 2>&1 &
-  for _ in $(seq 100); do [ ! -e "$view/proc/meminfo" ] && kill -0 $! 2>/dev/null || break; sleep 0.1; done
-fi
-if grep -qs MemTotal "$view/proc/meminfo"; then
-  nspawn=$1
-  shift
-  set -- "$nspawn" "--bind=$(printf %s "$view" | sed 's/:/\\\\:/g')/proc/meminfo:/run/meminfo" --bind=/run/meminfo:/proc/meminfo "$@"
-else
-  echo "LXCFS is not available: this twin sees the memory of the whole machine"
-fi
-`;
+const MEMORY_VIEW = twinMemoryView;
 
 const WATCHDOG = `
 [ -z "$watchdog" ] || set -- /usr/bin/python3 -I "$watchdog" "$@"
@@ -114,26 +64,7 @@ ${RUN}`;
  * Its root: what it boots with, merged, lower layers, the kernel's directory, its memory in MiB, its disks. The kernel is a
  * process that sees the image, read-only, and this: nothing else of the machine.
  */
-export const START_KERNEL = `${BEGIN}
-boot=$1 merged=$2 lower=$3 kernel=$4 memory_mib=$5 disk=$6 spare=$7 image=$8
-shift 8
-case $lower in
-  *:*) mount -t overlay hastack-twin -o "lowerdir=$lower" "$merged" ;;
-  *) mount --bind "$lower" "$merged"; mount -o remount,bind,ro "$merged" ;;
-esac
-# The twin's memory is a file here.
-mount -t tmpfs -o "size=$((memory_mib + 64))m,mode=0755" hastack-twin "$merged/dev"
-mkdir "$merged/dev/net"
-for device in null random urandom net/tun; do
-  : > "$merged/dev/$device"
-  mount --bind "/dev/$device" "$merged/dev/$device"
-done
-mount --bind "$boot" "$merged/run"
-mount --bind "$kernel" "$merged/run/kernel"
-mount --bind "$disk" "$merged/run/disk"
-mount --bind "$spare" "$merged/run/spare"
-mount --bind -o ro "$image" "$merged/run/image"
-${RUN}`;
+export const START_KERNEL = fill(twinStartKernel, { BEGIN, RUN });
 
 /** Its root: merged, the layers with QEMU, the machine's directory, the directory for its monitor's socket. */
 export const START_MACHINE = `${BEGIN}

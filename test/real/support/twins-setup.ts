@@ -4,7 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument, stringify } from 'yaml';
-import { ROOT, TestCloud } from './test-cloud.ts';
+
+const ROOT = join(import.meta.dirname, '../../..');
 
 /** What `hastack init` writes with these flags, unedited. */
 interface Initialised {
@@ -38,6 +39,8 @@ export function specOfTwins(name: string): string {
 export async function setup(): Promise<(() => Promise<void>) | undefined> {
   const name = process.env['HASTACK_DEPLOY'];
   if (name === undefined || process.env['HASTACK_TWINS'] !== undefined) return undefined;
+  // Not at the top: vitest loads this file before compile.mjs has built the programs that the lab imports.
+  const { TestCloud } = await import('./test-cloud.ts');
   const cloud = await TestCloud.open(specOfTwins(name));
   try {
     await cloud.up();
