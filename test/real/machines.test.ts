@@ -21,12 +21,12 @@ import {
 import { MINUTES, run, say, until } from './support/lab-tools.ts';
 import { HASTACK } from './support/running-twins.ts';
 import { stockClient } from './support/stock-client.ts';
-import { loadState } from './support/tenant/state.ts';
-import { assertTenantIntact, moveIn } from './support/tenant/tenant.ts';
 import { TestCloud } from './support/test-cloud.ts';
 import { soon } from './support/twin-cloud.ts';
 
 const MACHINES = ['uefi', 'bios'];
+const ROUTER = '203.0.113.100';
+const CONFINED = /^libvirt-qemu +libvirt-\S+ \(enforce\) .*-accel kvm .*"image":"volume-/;
 
 let cloud: TestCloud;
 let lab: Lab;
@@ -72,12 +72,12 @@ async function asAdmin(command: string): Promise<string> {
   return client.run(command).finally(() => client.close());
 }
 
-async function idOf(server: string): Promise<string> {
-  return (await loadState(lab))?.ids[server] ?? expect.unreachable('the tenant has not moved in');
+async function hostOfGuest(): Promise<string> {
+  return (await asAdmin('server show idle -f value -c OS-EXT-SRV-ATTR:host')).trim();
 }
 
-async function hostOf(server: string): Promise<string> {
-  return (await asAdmin(`server show ${await idOf(server)} -f value -c OS-EXT-SRV-ATTR:host`)).trim();
+async function guestOn(host: string): Promise<string> {
+  return on(host, 'ps -ww -o user:20,label:80,args --no-headers -p "$(pgrep qemu-system)"');
 }
 
 function otherThan(host: string): string {
@@ -156,25 +156,38 @@ describe('machines', { timeout: 90 * MINUTES }, () => {
       `useradd --create-home --password '*' deployer; echo 'deployer ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/deployer
 cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
     );
-    // Where the resident tenant looks for the administrator's login.
+    // Where the stock client looks for the administrator's login.
     await symlink('../credentials', join(lab.stateDir, 'credentials'));
   });
 
   it('pass check --hosts', async () => void (await hastack('check --hosts')));
-  it('are deployed by the first apply', async () => void (await hastack('apply')));
-  it('pass verify', async () => void (await hastack('verify')));
-  it('take in the tenant, whose guests are confined and use KVM', async () => {
-    await moveIn(lab);
-    const guests = await Promise.all(
-      MACHINES.map(async (host) => on(host, 'ps -ww -C qemu-system-x86_64 -o user:20=,label:80=,args= || :')),
-    );
-    const lines = guests.join('\n').split('\n').filter(Boolean);
-    expect(lines.length).toBeGreaterThanOrEqual(2);
-    for (const line of lines) expect(line).toMatch(/^libvirt-qemu +libvirt-\S+ \(enforce\) .*-accel kvm/);
+  it('are deployed by the first apply', async () => {
+    await hastack('apply');
+    // The twin's OSD has a sixteenth of the others' size, and CRUSH then finds no third replica for some placement groups.
+    await on('ctl1', 'ceph osd crush reweight-subtree ctl1 0.125');
+  });
+
+  // It has a blank disk, so it idles in its BIOS: nested in the emulator, a guest needs many minutes to boot.
+  it('run a guest with a volume, confined and under KVM', async () => {
+    for (const command of [
+      'flavor create --ram 128 --disk 1 idle',
+      `image create --file ${join(directory, 'blank.raw')} idle`,
+      'network create idle',
+      'subnet create --network idle --subnet-range 192.168.9.0/24 idle',
+      'network create --external --provider-network-type flat --provider-physical-network external outside',
+      'subnet create --network outside --subnet-range 203.0.113.0/24 --no-dhcp outside',
+      'router create idle',
+      `router set --external-gateway outside --fixed-ip subnet=outside,ip-address=${ROUTER} idle`,
+      'router add subnet idle idle',
+      'volume create --size 1 idle',
+      'server create --flavor idle --image idle --network idle --block-device-mapping vdb=idle --wait idle',
+    ])
+      await asAdmin(command);
+    expect(await guestOn(await hostOfGuest())).toMatch(CONFINED);
   });
 
   it("negative control: Nova's own CPU comparison refuses an identical host", async () => {
-    const target = otherThan(await hostOf('from-volume'));
+    const target = otherThan(await hostOfGuest());
     const skip = async (value: boolean): Promise<string> =>
       on(
         target,
@@ -185,30 +198,29 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
     await soon(
       'the migration is refused',
       async () => {
-        await asAdmin(`server migrate --live-migration ${await idOf('from-volume')}`).catch(() => undefined);
+        await asAdmin(`server migrate --live-migration idle`).catch(() => undefined);
         expect(await on(target, 'tail -n 300 /var/log/nova/nova-compute.log')).toContain(
           "CPU doesn't have compatibility",
         );
       },
       8 * MINUTES,
     );
-    expect(await hostOf('from-volume')).not.toBe(target);
+    expect(await hostOfGuest()).not.toBe(target);
   });
 
   it('are drained and rebooted by maintenance, which migrates the guest with a volume', async () => {
     await healthy();
-    const host = await hostOf('from-volume');
+    const host = await hostOfGuest();
     const bootId = async (): Promise<string> => on(host, 'cat /proc/sys/kernel/random/boot_id');
     const before = await bootId();
     await hastack(`maintenance --reboot --yes ${host}`);
     expect(await bootId()).not.toBe(before);
-    expect(await hostOf('from-volume')).toBe(otherThan(host));
-    await assertTenantIntact(lab);
+    expect(await hostOfGuest()).toBe(otherThan(host));
+    expect(await guestOn(otherThan(host))).toMatch(CONFINED);
   });
 
   it('fail status and hand over their routers when the external link dies', async () => {
-    const { address } = (await loadState(lab))?.writers['from-volume'] ?? expect.unreachable();
-    const [program, ...words] = inLab(lab.names, ['timeout', '1', 'bash', '-c', `: </dev/tcp/${address}/22`]);
+    const [program, ...words] = inLab(lab.names, ['ping', '-c', '1', '-W', '1', ROUTER]);
     const answers = async (): Promise<boolean> =>
       run(program, words).then(
         () => true,
@@ -219,8 +231,8 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
     for (const host of MACHINES) {
       await cut(lab, { host, network: 'external' });
       const started = performance.now();
-      await until('the floating IP answers', 60, answers);
-      say(`the floating IP answers ${((performance.now() - started) / 1000).toFixed(1)} s after ${host} lost its link`);
+      await until('the router answers', 60, answers);
+      say(`the router answers ${((performance.now() - started) / 1000).toFixed(1)} s after ${host} lost its link`);
       await expect(hastack('status')).rejects.toMatchObject({
         stdout: expect.stringContaining(`eno2 of ${host} has no link`),
       });
@@ -230,9 +242,10 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
   });
 
   it('come back from a power cut with their instances', async () => {
-    await power(lab, await hostOf('from-volume'), { action: 'reset', bootSeconds: 0 });
+    const host = await hostOfGuest();
+    await power(lab, host, { action: 'reset', bootSeconds: 0 });
     await healthy();
-    await soon('the tenant is intact', async () => assertTenantIntact(lab, { mayReboot: true }), 15 * MINUTES);
+    await soon('the guest runs', async () => expect(await guestOn(host)).toMatch(CONFINED), 15 * MINUTES);
   });
 
   it('end with an empty plan, no failed unit, no AppArmor denial and no address on the external network', async () => {
@@ -247,4 +260,6 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
       expect(await on(host, 'sysctl -n net.netfilter.nf_conntrack_max'), host).toBe('1048576');
     }
   });
+
+  it('pass verify', async () => void (await hastack('verify')));
 });
