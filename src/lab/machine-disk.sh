@@ -16,8 +16,8 @@ chroot "$root" systemctl disable systemd-networkd.service
 chroot "$root" systemctl enable apparmor.service networking.service
 
 uuid=$(cat /proc/sys/kernel/random/uuid)
-# Speculation mitigations only slow an emulated CPU down.
-options='console=tty0 console=ttyS0,115200 mitigations=off'
+# Speculation mitigations only slow an emulated CPU down, and on a busy lab it can fail the kernel's timer test.
+options='console=tty0 console=ttyS0,115200 mitigations=off no_timer_check'
 echo "UUID=$uuid / ext4 errors=remount-ro 0 1" >"$root/etc/fstab"
 mkdir -p "$root/boot/grub" "$root/etc/default/grub.d"
 printf 'GRUB_CMDLINE_LINUX="%s"\nGRUB_TIMEOUT=0\n' "$options" >"$root/etc/default/grub.d/lab.cfg"
