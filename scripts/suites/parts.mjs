@@ -11,6 +11,7 @@ const QUICK = [
   'lab-watchdog',
   'lab-yielding',
   'openssh',
+  'operator-path',
   'way-in',
   'alert-rules',
   'firing-alerts',
