@@ -5,7 +5,8 @@ import findDisk from '#programs/operations/image/find-disk.sh';
 import finish from '#programs/operations/image/finish.sh';
 import packScript from '#programs/operations/image/pack.sh';
 import selectDisk from '#programs/operations/image/select-disk.sh';
-import { command, tryCommand } from '../../lab/command.ts';
+import { command, lastLines, tryCommand } from '../../lab/command.ts';
+import type { CommandOptions } from '../../lab/command.ts';
 import type { RandomBytes } from '../../model/clock.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import { HastackError } from '../../model/error.ts';
@@ -51,7 +52,7 @@ export async function imageFlow(request: ImageRequest): Promise<readonly HostIma
     progress(`downloading Debian's installer from ${mirror}`);
     const hint =
       'check that this machine reaches the mirror (set http_proxy if it needs one) and has 1 GB free in /var/tmp';
-    const said = await command(['sh', '-euc', fetchScript, 'fetch', work, mirror], {
+    const said = await runScript('downloading the installer', [fetchScript, 'fetch', work, mirror], {
       timeout: FETCH_SECONDS,
       signal,
       hint,
@@ -64,7 +65,7 @@ export async function imageFlow(request: ImageRequest): Promise<readonly HostIma
       const file = join(request.to, `${cluster.name}-${host.name}${request.erase ? `-erase-${id}` : ''}.iso`);
       progress(`writing ${file}`);
       const parameters = [work, resolve(file), options, ...Object.entries(files).flat()];
-      await command(['sh', '-euc', packScript, 'pack', ...parameters], {
+      await runScript(`writing ${file}`, [packScript, 'pack', ...parameters], {
         timeout: 600,
         signal,
         hint: `check that ${request.to} is writable and has 100 MB free per host`,
@@ -103,6 +104,21 @@ export function filesOf(
     'hastack/select-disk.sh': selectDisk,
     'hastack/finish.sh': finish,
   };
+}
+
+/** Not `command`, whose error would quote the whole script. */
+async function runScript(
+  what: string,
+  words: readonly string[],
+  options: CommandOptions & { readonly hint: string },
+): Promise<string> {
+  const { code, stdout, stderr } = await tryCommand(['sh', '-euc', ...words], options);
+  if (code === 0) return stdout;
+  throw new HastackError({
+    code: 'environment',
+    message: `${what} failed (${code}): ${lastLines(stderr, 5)}`,
+    hint: options.hint,
+  });
 }
 
 async function requireTools(): Promise<void> {
