@@ -26,6 +26,8 @@ interface CheckInput {
   readonly restoring: Restoring;
   /** `--accept-differences`: those of the plan are no reason to refuse, unless they are unsafe. */
   readonly accept: boolean;
+  /** Then the copy that an interrupted attempt has staged stays. */
+  readonly dryRun?: boolean;
   /** The components' own corrections. */
   readonly scripts: readonly string[];
 }
@@ -44,7 +46,8 @@ export async function checkCloud(tools: BackupTools, input: CheckInput): Promise
   });
   if (!isCloud) return { ...NOTHING_TO_CHECK, gate: { part, decide: async () => pass() } };
   // An interrupted attempt may have staged a copy, and the disk needs room for only one.
-  if (part.backup.stream?.unstage !== undefined) await ask(tools, part.host, part.backup.stream.unstage);
+  const unstage = input.dryRun ? undefined : part.backup.stream?.unstage;
+  if (unstage !== undefined) await ask(tools, part.host, unstage);
   const records = await readRecords(tools, restoring, part);
   const compare = async (accepted: (difference: Difference) => boolean) => {
     note(tools, part.host, "comparing the backup's instances and volumes with the hypervisors and the storage");

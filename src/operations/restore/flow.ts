@@ -166,8 +166,8 @@ async function act({ run, tools, connections, options }: Acting, prepared: Prepa
   const { restoring, attempt } = prepared;
   const ctx = clusterContext(run.context);
   const own = componentCorrections(run.context);
-  const accept = options.acceptDifferences;
-  const { differences, refusal, gate } = await checkCloud(tools, { ctx, restoring, accept, scripts: own.scripts });
+  const check = { ctx, restoring, accept: options.acceptDifferences, dryRun: options.dryRun, scripts: own.scripts };
+  const { differences, refusal, gate } = await checkCloud(tools, check);
   const notices = gate === undefined ? [] : own.notices;
   const plan: RestorePlan = {
     ...prepared.plan,
