@@ -18,7 +18,6 @@ export const INSERTED_ISO = 'inserted.iso';
 /** QEMU's own memory, most of it translated code. */
 export const EMULATOR_MIB = 1280;
 
-const CPUS = 2;
 const LISTEN = 'server=on,wait=off';
 const MONITOR_MS = 5000;
 
@@ -33,7 +32,7 @@ export async function machineProgram(
   const has = (file: string): boolean => existsSync(join(twin.paths.root, file));
   const { name } = twin.host;
   const options = [
-    ['-name', name, '-machine', 'pc', '-smp', String(CPUS), '-m', String(memoryMiB), '-sandbox', 'on'],
+    ['-name', name, '-machine', 'pc', '-m', String(memoryMiB), '-sandbox', 'on'],
     ['-nodefaults', '-display', 'none', '-device', 'VGA', '-serial', 'chardev:serial'],
     [
       '-chardev',

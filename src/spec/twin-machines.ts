@@ -29,7 +29,7 @@ export function machineDifferences({ lab }: Cluster): readonly TwinDifference[] 
       real: 'servers',
       twin: `QEMU machines for ${lab.machines.join(', ')}`,
       reason:
-        'they have two CPUs, virtual NICs and disks, BIOS, and no CPU mitigations. Differences under `config` apply only to containers, except those of lab.config',
+        'they have two CPUs (one without KVM), virtual NICs and disks, BIOS, and no CPU mitigations. Differences under `config` apply only to containers, except those of lab.config',
     },
   ];
 }
