@@ -357,6 +357,16 @@ describe('restoring', () => {
     expect(readFileSync(at('ctl1', 'db/user'), 'utf8')).toBe('corrected\n');
   });
 
+  it('finishes an attempt of 0.2.0, which had no gate, once that has replaced the data', async () => {
+    const wanted = restoring(await take());
+    damage();
+    const cut = { ...wanted, finished: () => Promise.reject(new Killed()) };
+    await expect(restoreBackup((await world()).tools, cut)).rejects.toThrow(Killed);
+    const refusal = new HastackError({ code: 'refused', message: 'it differs', hint: '' });
+    await gated((await world()).tools, wanted, { refusal });
+    expectRestored();
+  });
+
   it('finishes after a kill at any script', async () => {
     const backup = await take();
     damage();

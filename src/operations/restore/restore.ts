@@ -90,7 +90,7 @@ export async function restoreBackup(tools: BackupTools, restoring: Restoring): P
     await runAll(`${each.part.name}-replace`, stream.replace(target), marks);
     done.push(await compare(tools, each, `${marks}/${each.part.name}-compared.done`));
     if (each === restoring.gate?.part) {
-      const script = { text: sh`sh -eu ${gateMark(restoring, each)}` };
+      const script = { text: sh`[ ! -e ${gateMark(restoring, each)} ] || sh -eu ${gateMark(restoring, each)}` };
       await runAll('correct', [{ host: each.host, does: 'correct the records', script }], marks);
     }
     await runAll(`${each.part.name}-finish`, stream.finish(target), marks);
@@ -103,7 +103,10 @@ export async function restoreBackup(tools: BackupTools, restoring: Restoring): P
 
 /** From here on the attempt has begun to replace data, and a later run has to finish it. */
 export async function hasPassedGate(tools: BackupTools, restoring: Restoring, part: RestorePart): Promise<boolean> {
-  return holds(tools, part.host, { text: sh`[ -e ${gateMark(restoring, part)} ]` });
+  // An attempt of 0.2.0 has no gate mark, only those of its steps.
+  const replaced = `${directoryOf(restoring, part.backup.stream)}/${part.part.name}-replace-`;
+  const text = sh`set -- ${replaced}*.done; [ -e "$1" ] || [ -e ${gateMark(restoring, part)} ]`;
+  return holds(tools, part.host, { text });
 }
 
 async function passGate(tools: BackupTools, restoring: Restoring): Promise<void> {
