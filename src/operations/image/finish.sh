@@ -25,5 +25,5 @@ rm -f /etc/apt/apt.conf
 mkdir -p /etc/issue.d
 printf 'SSH host key: %s\n\n' "$(ssh-keygen -l -f /etc/ssh/ssh_host_ed25519_key.pub | cut -d' ' -f2)" >/etc/issue.d/host-key.issue
 
-# Last: the same ISO refuses a disk with this label, and an installation that failed can be repeated.
+# Last: the same ISO refuses a disk with this label, so an ISO made with --erase repeats only an installation that failed.
 e2label "$(findmnt --noheadings --output SOURCE /)" "$label"

@@ -85,6 +85,14 @@ export function filesOf(
   id: string,
 ): Readonly<Record<string, string>> {
   const { cluster, key, erase } = request;
+  if (erase && host.systemDisk?.startsWith('/dev/disk/by-path/') === true) {
+    throw new HastackError({
+      code: 'refused',
+      at: request.locate(['hosts', host.name, 'systemDisk']),
+      message: `with --erase, the ISO of ${host.name} would also erase another server that has a disk in this slot`,
+      hint: "name the disk by its serial number or WWN; an ISO made without --erase lists them on the server's console",
+    });
+  }
   const settings = {
     system_disk: host.systemDisk ?? '',
     erase: erase ? 'yes' : 'no',

@@ -18,10 +18,10 @@ dns: [10.1.0.2]
 `;
 const KEY = `ssh-ed25519 AAAA it's "mine" $(id)`;
 
-function files(text = SPEC) {
+function files(text = SPEC, erase = false) {
   const checked = checkSpec(text, 'cluster.yaml');
   const cluster = requireResolved(checked);
-  const request = { cluster, locate: checked.positionOf, key: KEY, erase: false };
+  const request = { cluster, locate: checked.positionOf, key: KEY, erase };
   return filesOf(request, cluster.hosts[0] ?? expect.unreachable(), '0a1b2c3d');
 }
 
@@ -49,6 +49,13 @@ describe('the answers', () => {
   it("keep a key's comment as text", () => {
     const script = `${files()['hastack/settings']}printf %s "$key"`;
     expect(spawnSync('sh', ['-c', script], { encoding: 'utf8' }).stdout).toBe(KEY);
+  });
+
+  it('erase only a disk whose name no other server has', () => {
+    const bySlot = SPEC.replace('S1', '/dev/disk/by-path/pci-0000:00:17.0-ata-1');
+    expect(() => files(bySlot, true)).toThrow(/another server/);
+    expect(files(bySlot)['hastack/settings']).toContain('erase=no');
+    expect(files(SPEC, true)['hastack/settings']).toContain('erase=yes');
   });
 
   it.each([

@@ -10,6 +10,8 @@ while [ $# -gt 0 ]; do
   printf %s "$2" >"initrd/$1"
   shift 2
 done
+# Otherwise the installer adds non-free-firmware for the CPU's microcode, and waits at a question when the mirror lacks it.
+[ -n "$(ls initrd/firmware)" ] || echo 'd-i hw-detect/firmware-lookup string never' >>initrd/preseed.cfg
 (cd initrd && find . -mindepth 1 | cpio --quiet --create --format=newc --owner=0:0 --file=../added.cpio)
 gzip -1 --force added.cpio
 cat stock.gz added.cpio.gz >iso/initrd.gz

@@ -119,8 +119,8 @@ export const host = z
         'Disk that `hastack image` installs Debian on. Names like /dev/sda are refused: they change between boots.',
       )
       .meta({
-        title: "a disk's serial number, WWN, or link in /dev/disk/by-id or by-path",
-        examples: ['S4EVNX0M123456', '/dev/disk/by-path/pci-0000:00:17.0-ata-1'],
+        title: "a disk's serial number or WWN in quotes, or its link in /dev/disk/by-id or by-path",
+        examples: ['"S4EVNX0M123456"', '/dev/disk/by-path/pci-0000:00:17.0-ata-1'],
       }),
     bmc: bmc.optional().describe('Its baseboard management controller, for power control and fencing.'),
     watchdog: value.flag
