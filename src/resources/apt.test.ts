@@ -24,7 +24,15 @@ it('takes non-free-firmware from the mirror and from the security archive', () =
 });
 
 it('goes on with a mirror that has only main', () => {
-  expect(update((firmware) => `[ ! -e ${firmware} ]`)).toEqual({ code: 0, firmware: undefined });
+  const missing =
+    'E: Failed to fetch http://mirror/dists/trixie/non-free-firmware/binary-amd64/Packages  404  Not Found';
+  const result = update((firmware) => `[ ! -e ${firmware} ] || { echo '${missing}'; exit 100; }`);
+  expect(result).toEqual({ code: 0, firmware: undefined });
+});
+
+it('keeps non-free-firmware when the mirror fails once', () => {
+  const { code, firmware } = update((path) => `[ -e ${path}.asked ] || { : >${path}.asked; exit 100; }`);
+  expect([code, firmware]).toEqual([0, expect.stringContaining('non-free-firmware')]);
 });
 
 it('fails with a mirror that does not answer', () => {

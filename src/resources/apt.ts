@@ -28,7 +28,7 @@ const UPDATE = 'patiently apt-get -q -o APT::Update::Error-Mode=any update';
 function addFirmware(content: string): string {
   return `${sh`printf %s ${content} >${FIRMWARE_SOURCES}; chmod 644 ${FIRMWARE_SOURCES}`}
 if ${UPDATE}; then exit 0; fi
-${sh`rm -f ${FIRMWARE_SOURCES}`}
+if printf '%s\\n' "$out" | grep -q '^E: .*non-free-firmware'; then ${sh`rm -f ${FIRMWARE_SOURCES}`}; fi
 `;
 }
 
