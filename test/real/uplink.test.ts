@@ -14,6 +14,7 @@ import { loadState } from './support/tenant/state.ts';
 const TARGET_SECONDS = 10;
 const GATEWAYS = ['srv1', 'srv2'];
 const NBCTL = 'ovn-nbctl --no-leader-only --timeout=10';
+const SBCTL = 'ovn-sbctl --no-leader-only --timeout=10';
 
 withResidentTenant();
 
@@ -23,10 +24,11 @@ describe.skipIf(TWINS === undefined)('a gateway with an external link', { timeou
   let router = '';
   let lost = '';
 
+  const routerPort = (): string =>
+    `$(${NBCTL} --bare --columns=name find Logical_Router_Port 'external_ids:"neutron:router_name"=${router}' 'gateway_chassis!=[]')`;
   /** `srv1 2`, highest priority first. */
   const gateways = async (): Promise<readonly string[]> => {
-    const port = `$(${NBCTL} --bare --columns=name find Logical_Router_Port 'external_ids:"neutron:router_name"=${router}' 'gateway_chassis!=[]')`;
-    const listed = await on('srv1', `${NBCTL} lrp-get-gateway-chassis ${port}`);
+    const listed = await on('srv1', `${NBCTL} lrp-get-gateway-chassis ${routerPort()}`);
     return [...listed.matchAll(/_(\S+)\s+(\d+)$/gm)].map(([, host, priority]) => `${host} ${priority}`);
   };
   const answers = async (): Promise<boolean> => {
@@ -47,16 +49,29 @@ describe.skipIf(TWINS === undefined)('a gateway with an external link', { timeou
   });
   afterAll(heal);
 
-  it('has no IPv6 address there, limits connection tracking zones, and ages MAC bindings', async () => {
+  it('has no IPv6 address there, and limits connection tracking zones', async () => {
     for (const host of GATEWAYS) {
       expect(await on(host, 'ip -6 -o address show dev br-ex'), host).toBe('');
       expect(await on(host, 'ovs-appctl dpctl/ct-get-limits'), host).toContain('default limit=262144');
     }
-    const age = await on('srv1', `${NBCTL} get Logical_Router neutron-${router} options:mac_binding_age_threshold`);
-    expect(age.trim()).toBe('"300"');
   });
 
-  it('gives its routers to the other one when the link dies, and fails status', async () => {
+  it('finds the upstream gateway again when a wrong MAC binding expires, and keeps a recent one', async () => {
+    await until('the floating IP answers', 30, answers);
+    const learned = await on('srv1', `${SBCTL} --bare --columns=_uuid find MAC_Binding logical_port=${routerPort()}`);
+    const change = async (value: string): Promise<void> => {
+      for (const binding of learned.match(/\S+/g) ?? [])
+        await on('srv1', `${SBCTL} set MAC_Binding ${binding} ${value}`);
+      await on('srv1', 'systemctl start hastack-ovn-mac-bindings.service');
+    };
+    await change(`'mac="02:00:00:00:00:01"'`);
+    expect(await on('srv1', `${SBCTL} --bare --columns=mac list MAC_Binding`)).toContain('02:00:00:00:00:01');
+    await change(`timestamp=${Date.now() - 61 * MINUTES}`);
+    expect(await on('srv1', `${SBCTL} --bare --columns=mac list MAC_Binding`)).not.toContain('02:00:00:00:00:01');
+    await until('the floating IP answers', 10, answers);
+  });
+
+  it('gives its routers to the other one when the link dies, fails status and raises an alert', async () => {
     await until('the floating IP answers', 30, answers);
     lost = (await gateways())[0]?.split(' ')[0] ?? expect.unreachable('the router has no gateway');
     await hastack('lab', 'cut', lost, 'external', '--spec', SPEC);
@@ -69,6 +84,8 @@ describe.skipIf(TWINS === undefined)('a gateway with an external link', { timeou
     const status = await json<Status>('status');
     expect(status.healthy).toBe(false);
     expect(JSON.stringify(status)).toContain(`eno2 of ${lost} has no link`);
+    const alerts = `curl -sS http://10.10.1.11:9090/api/v1/query --data-urlencode 'query=ALERTS{alertname="ExternalLinkDown",alertstate="firing"}'`;
+    await until('the alert fires', 120, async () => (await on('srv1', alerts)).includes(`"host":"${lost}"`));
     await planIsEmpty();
   });
 

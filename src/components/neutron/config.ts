@@ -29,11 +29,6 @@ export const ML2_CONF = '/etc/neutron/plugins/ml2/ml2_conf.ini';
 export const CONFIG_FILES = `--config-file=${CONF} --config-file=${ML2_CONF}`;
 
 const ETHERNET_MTU = 1500;
-/**
- * Seconds, as in ovn-kubernetes. With Neutron's default of 0, a router that misses the announcement of a replaced upstream
- * gateway uses the old MAC address for ever. The maintenance worker sets it on existing routers when it starts.
- */
-const MAC_BINDING_AGE = 300;
 
 export function neutronConf(ctx: HostContext): ConfigTree {
   const workers = workersOf(ctx.cluster, NAME);
@@ -123,7 +118,6 @@ function ovnSection(ctx: HostContext): OptionTable {
     // Every router on several gateways with priorities, those with the fewest routers first.
     ovn_l3_scheduler: 'leastloaded',
     ovn_metadata_enabled: true,
-    mac_binding_age_threshold: MAC_BINDING_AGE,
     enable_distributed_floating_ip: distributed(ctx.cluster),
     ...(dns.length === 0 ? {} : { dns_servers: dns.join(',') }),
   };

@@ -5,6 +5,7 @@ import type { Resource } from '../../model/resource.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 import { NORTHD_DROP_IN, northdOptions } from './databases.ts';
+import { expireMacBindings } from './mac-bindings.ts';
 
 export function northdResources(ctx: HostContext): readonly Resource[] {
   return [
@@ -23,5 +24,6 @@ export function northdResources(ctx: HostContext): readonly Resource[] {
     unit('ovn-northd'),
     // Starts the others at boot. A restart of it would restart the databases too.
     unit('ovn-central', { onChange: 'nothing' }),
+    ...expireMacBindings(ctx),
   ];
 }
