@@ -1,5 +1,5 @@
 // From an empty disk to running instances on Debian's own kernel, as an operator does it: `hastack image`, then every
-// command without --lab, inside the lab's network namespace. In order; takes hours without KVM.
+// command without --lab, inside the lab's network namespace. In order; takes about two hours without KVM.
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/machines.test.ts -t 'power cut'
 import { appendFile, copyFile, mkdir, readFile, stat, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -20,17 +20,18 @@ import {
 } from './support/installed-machines.ts';
 import { MINUTES, run, say, until } from './support/lab-tools.ts';
 import { HASTACK } from './support/running-twins.ts';
-import { stockClient } from './support/stock-client.ts';
+import { type StockClient, stockClient } from './support/stock-client.ts';
 import { TestCloud } from './support/test-cloud.ts';
 import { soon } from './support/twin-cloud.ts';
 
 const MACHINES = ['uefi', 'bios'];
-const ROUTER = '203.0.113.100';
+const FLOATING_IP = '203.0.113.150';
 const CONFINED = /^libvirt-qemu +libvirt-\S+ \(enforce\) .*-accel kvm .*"image":"volume-/;
 
 let cloud: TestCloud;
 let lab: Lab;
 let directory: string;
+let client: StockClient | undefined;
 
 async function shown(argv: readonly [string, ...string[]]): Promise<string> {
   say(`$ ${argv.slice(argv.indexOf(HASTACK)).join(' ')}`);
@@ -68,16 +69,25 @@ async function healthy(): Promise<void> {
 }
 
 async function asAdmin(command: string): Promise<string> {
-  const client = stockClient(lab);
-  return client.run(command).finally(() => client.close());
+  client ??= stockClient(lab);
+  return client.run(command);
 }
 
 async function hostOfGuest(): Promise<string> {
-  return (await asAdmin('server show idle -f value -c OS-EXT-SRV-ATTR:host')).trim();
+  return (await asAdmin('server show guest -f value -c OS-EXT-SRV-ATTR:host')).trim();
 }
 
 async function guestOn(host: string): Promise<string> {
   return on(host, 'ps -ww -o user:20,label:80,args --no-headers -p "$(pgrep qemu-system)"');
+}
+
+/** The guest starts its SSH server only after DHCP and the metadata service have answered. */
+async function answers(): Promise<boolean> {
+  const [program, ...words] = inLab(lab.names, ['timeout', '2', 'bash', '-c', `head -c 4 </dev/tcp/${FLOATING_IP}/22`]);
+  return run(program, words).then(
+    ({ stdout }) => stdout === 'SSH-',
+    () => false,
+  );
 }
 
 function otherThan(host: string): string {
@@ -97,7 +107,10 @@ describe('machines', { timeout: 90 * MINUTES }, () => {
     for (const ending of ['', '.pub'])
       await copyFile(lab.paths.identity + ending, join(directory, `id_ed25519${ending}`));
   }, 45 * MINUTES);
-  afterAll(async () => cloud.close());
+  afterAll(async () => {
+    client?.close();
+    await cloud.close();
+  });
 
   it("boot with Debian's kernel, AppArmor and a watchdog, and lose their carrier when a link is cut", async () => {
     const inside = async (text: string): Promise<string> => (await consoleRun(lab, 'bios', text)).stdout;
@@ -167,23 +180,29 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
     await on('ctl1', 'ceph osd crush reweight-subtree ctl1 0.125');
   });
 
-  // It has a blank disk, so it idles in its BIOS: nested in the emulator, a guest needs many minutes to boot.
+  it('pass verify', async () => void (await hastack('verify')));
+
   it('run a guest with a volume, confined and under KVM', async () => {
     for (const command of [
-      'flavor create --ram 128 --disk 1 idle',
-      `image create --file ${join(directory, 'blank.raw')} idle`,
-      'network create idle',
-      'subnet create --network idle --subnet-range 192.168.9.0/24 idle',
+      'flavor create --ram 128 --disk 1 guest',
+      `image create --file ${join(directory, 'guest.raw')} guest`,
+      'network create guest',
+      'subnet create --network guest --subnet-range 192.168.9.0/24 guest',
       'network create --external --provider-network-type flat --provider-physical-network external outside',
-      'subnet create --network outside --subnet-range 203.0.113.0/24 --no-dhcp outside',
-      'router create idle',
-      `router set --external-gateway outside --fixed-ip subnet=outside,ip-address=${ROUTER} idle`,
-      'router add subnet idle idle',
-      'volume create --size 1 idle',
-      'server create --flavor idle --image idle --network idle --block-device-mapping vdb=idle --wait idle',
+      'subnet create --network outside --subnet-range 203.0.113.0/24 --no-dhcp --allocation-pool start=203.0.113.100,end=203.0.113.149 outside',
+      'router create guest',
+      'router set --external-gateway outside guest',
+      'router add subnet guest guest',
+      'security group create guest',
+      'security group rule create --protocol tcp --dst-port 22 guest',
+      'port create --network guest --security-group guest guest',
+      `floating ip create --port guest --floating-ip-address ${FLOATING_IP} outside`,
+      'volume create --size 1 guest',
+      'server create --flavor guest --image guest --port guest --block-device-mapping vdb=guest --wait guest',
     ])
       await asAdmin(command);
     expect(await guestOn(await hostOfGuest())).toMatch(CONFINED);
+    await until('the guest answers', 300, answers);
   });
 
   it("negative control: Nova's own CPU comparison refuses an identical host", async () => {
@@ -198,7 +217,7 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
     await soon(
       'the migration is refused',
       async () => {
-        await asAdmin(`server migrate --live-migration idle`).catch(() => undefined);
+        await asAdmin('server migrate --live-migration guest').catch(() => undefined);
         expect(await on(target, 'tail -n 300 /var/log/nova/nova-compute.log')).toContain(
           "CPU doesn't have compatibility",
         );
@@ -217,22 +236,17 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
     expect(await bootId()).not.toBe(before);
     expect(await hostOfGuest()).toBe(otherThan(host));
     expect(await guestOn(otherThan(host))).toMatch(CONFINED);
+    await until('the guest answers', 30, answers);
   });
 
   it('fail status and hand over their routers when the external link dies', async () => {
-    const [program, ...words] = inLab(lab.names, ['ping', '-c', '1', '-W', '1', ROUTER]);
-    const answers = async (): Promise<boolean> =>
-      run(program, words).then(
-        () => true,
-        () => false,
-      );
     onTestFinished(async () => heal(lab));
     // One of the two is the active gateway.
     for (const host of MACHINES) {
       await cut(lab, { host, network: 'external' });
       const started = performance.now();
-      await until('the router answers', 60, answers);
-      say(`the router answers ${((performance.now() - started) / 1000).toFixed(1)} s after ${host} lost its link`);
+      await until('the floating IP answers', 60, answers);
+      say(`the floating IP answers ${((performance.now() - started) / 1000).toFixed(1)} s after ${host} lost its link`);
       await expect(hastack('status')).rejects.toMatchObject({
         stdout: expect.stringContaining(`eno2 of ${host} has no link`),
       });
@@ -246,6 +260,7 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
     await power(lab, host, { action: 'reset', bootSeconds: 0 });
     await healthy();
     await soon('the guest runs', async () => expect(await guestOn(host)).toMatch(CONFINED), 15 * MINUTES);
+    await until('the guest answers', 300, answers);
   });
 
   it('end with an empty plan, no failed unit, no AppArmor denial and no address on the external network', async () => {
@@ -260,6 +275,4 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
       expect(await on(host, 'sysctl -n net.netfilter.nf_conntrack_max'), host).toBe('1048576');
     }
   });
-
-  it('pass verify', async () => void (await hastack('verify')));
 });

@@ -1,9 +1,11 @@
 // Vitest's global set-up for `npm run test:full`: HASTACK_DEPLOY=NAME deploys those twins of specs/twins.json, names
-// them in HASTACK_TWINS and removes them after the run.
+// them in HASTACK_TWINS and removes them after the run. With HASTACK_DEPLOYED_BY, an earlier release deploys them, and this
+// checkout takes over beside the resident tenant.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { parseDocument, stringify } from 'yaml';
+import type { TestCloud as Cloud } from './test-cloud.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -43,12 +45,23 @@ export async function setup(): Promise<(() => Promise<void>) | undefined> {
   const { TestCloud } = await import('./test-cloud.ts');
   const cloud = await TestCloud.open(specOfTwins(name));
   try {
-    await cloud.up();
-    await cloud.hastack('apply');
+    await deploy(cloud);
   } catch (error) {
     await cloud.close();
     throw error;
   }
   process.env['HASTACK_TWINS'] = cloud.original;
   return async () => cloud.close();
+}
+
+async function deploy(cloud: Cloud): Promise<void> {
+  const release = process.env['HASTACK_DEPLOYED_BY'] || undefined;
+  const { earlierRelease } = await import('./earlier-release.ts');
+  const program = release === undefined ? undefined : await earlierRelease(release, dirname(cloud.original));
+  await cloud.up(program);
+  await cloud.hastack('apply', { program });
+  if (program === undefined) return;
+  const { moveIn } = await import('./tenant/tenant.ts');
+  await moveIn(await cloud.lab());
+  await cloud.hastack('apply --yes');
 }
