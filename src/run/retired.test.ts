@@ -158,6 +158,7 @@ describe('on a host', () => {
     writeFileSync(join(host.root, 'domains'), '\n');
     host.apply();
     expect(host.log()).toEqual([
+      'hastack-compare-guests.timer',
       'hastack-nova-ssh.socket',
       'neutron-ovn-metadata-agent.service',
       'nova-compute.service',

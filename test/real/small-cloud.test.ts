@@ -8,6 +8,7 @@ import { checkCloudContract } from '../support/cloud-contract.ts';
 import { applyAgain, growCourse, removeProject, verify } from './support/cloud-steps.ts';
 import { MINUTES } from './support/lab-tools.ts';
 import { restoreSteps } from './support/restore-steps.ts';
+import { secondQemuFailsStatus } from './support/second-qemu.ts';
 import { whileDamaged } from './support/tenant/damage.ts';
 import { assertTenantIntact, moveIn } from './support/tenant/tenant.ts';
 import { TestCloud } from './support/test-cloud.ts';
@@ -27,6 +28,7 @@ describe('a small cloud in use', { timeout: 40 * MINUTES }, () => {
   });
   it('the tenant moves in', async () => moveIn(await cloud.lab()));
   it('verify passes', async () => verify(cloud));
+  it('a second QEMU of an instance fails status until it is killed', async () => secondQemuFailsStatus(cloud));
   describe('restoring a cloud that has changed', () => restoreSteps(() => cloud));
   it('a course grows and keeps its students', async () => growCourse(cloud));
   it('a project is removed with its instance and network', async () => removeProject(cloud, 'p1'));

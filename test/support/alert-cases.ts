@@ -42,6 +42,8 @@ export const GOOD_DAY: Measured = Object.fromEntries([
     ]),
   ]),
   ['hastack_instances_without_room{host="ctl1",compute="cmp1"}', '0x240'],
+  ['hastack_qemu_process{host="ctl1",id="a",pid="7"}', '1x240'],
+  ['hastack_qemu_process{host="ctl2",id="b",pid="7"}', '1x240'],
 ]);
 
 function ofHost(host: (typeof HOSTS)[number]): readonly (readonly [string, string])[] {
@@ -206,6 +208,26 @@ export const ALERT_CASES: readonly AlertCase[] = [
   { alert: 'DrillOld', but: all(/what="drill"/, YEAR_AGO) },
   { alert: 'ValkeyNearlyFull', but: all(/valkey_memory_bytes{host="ctl3"/, '90x20 50x220') },
   { alert: 'LoadBalancerFailed', but: all(/octavia_failed/, '1x20 0x220') },
+  { alert: 'InstanceRunsTwice', but: { 'hastack_qemu_process{host="ctl2",id="a",pid="8"}': '1x20 stale' } },
+  { alert: 'InstanceRunsTwice', but: { 'hastack_qemu_process{host="ctl1",id="a",pid="8"}': '1x20 stale' } },
+  // No instance runs twice: it has left a host whose collector has stopped.
+  {
+    alert: 'MeasuredLongAgo',
+    but: {
+      ...all(/textfile_mtime_seconds{host="ctl3"/, '0x20 315+15x219'),
+      'hastack_qemu_process{host="ctl3",id="a",pid="8"}': '1x20 stale',
+    },
+  },
+  // Nor here: it has just migrated, and both hosts report it for a minute.
+  {
+    alert: 'GuestWithoutRecord',
+    but: {
+      'hastack_record_mismatch{host="ctl1",kind="guests",id="c"}': '1x20 stale',
+      'hastack_qemu_process{host="ctl2",id="b",pid="7"}': '1x20 stale',
+      'hastack_qemu_process{host="ctl3",id="b",pid="8"}': '_x16 1x224',
+    },
+  },
+  { alert: 'VolumeSizeDiffers', but: { 'hastack_record_mismatch{host="ctl1",kind="volumes",id="d"}': '1x20 stale' } },
   { alert: 'NoRoom', but: all(/without_room/, '3x20 0x220') },
   { alert: 'NotMeasured', but: { 'up{host="ctl3",job="node"}': '0x20 1x220' } },
   { alert: 'NotMeasured', but: { 'up{host="ctl1",job="ceph"}': '0x20 1x220' } },

@@ -2,6 +2,8 @@
 // are one cluster: any of them does the work of another, and locks in etcd keep two from working on one volume.
 // With NFS or LVM each volume service owns the volumes made through it; of a pair of servers one does all of it (moving.ts).
 // Manual: https://docs.openstack.org/cinder/2025.1/, contributor/high_availability.html
+import compareVolumes from '#programs/cinder/compare_volumes.py';
+import listVolumes from '#programs/cinder/list_volumes.py';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -12,6 +14,7 @@ import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { beforeClients, mirroredUnit, runsWithMirror } from '../shared/mirror.ts';
+import { VOLUME_RECORDS, comparisonHealth, comparisonTimer } from '../shared/record-checks.ts';
 import { purgeTimer } from '../oslo/purge.ts';
 import { locks } from '../oslo/sections.ts';
 import { VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';
@@ -99,7 +102,10 @@ export default component({
   endpoints: [endpoint],
   ports: [{ port: endpoint.port, protocol: 'tcp', use: 'internal', from: 'members' }],
   steps: [
-    { on: 'each', resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE)] },
+    {
+      on: 'each',
+      resources: (ctx) => [...hostResources(ctx), ...purgeTimer(ctx, NAME, PURGE), ...volumeComparison(ctx)],
+    },
     { on: 'one', resources: () => [databaseSchema()] },
     {
       on: 'members',
@@ -116,6 +122,7 @@ export default component({
   health: (ctx) => [
     answersOnHost(ctx, 'Cinder API', { endpoint, unit: API }),
     ...WORKERS.map(({ id, title }) => (moves(ctx, id) ? movingVolumeHealth(title) : workerHealth(ctx, title, id))),
+    comparisonHealth(VOLUME_RECORDS),
   ],
   hosted: {
     noun: 'volume',
@@ -171,6 +178,10 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       moves(ctx, name) ? mirroredUnit(ctx, name, movingVolumeService.startTimeout) : [unit(name, { group: name })],
     ),
   ];
+}
+
+function volumeComparison(ctx: HostContext): readonly Resource[] {
+  return comparisonTimer(ctx, VOLUME_RECORDS, { modules: { __main__: compareVolumes, list_volumes: listVolumes } });
 }
 
 /** After a failover, instances with volumes stay down until the volume service has started. */

@@ -5,8 +5,10 @@ import re
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
+CONFIG = "/etc/cinder/cinder.conf"
 GIB = 1 << 30
 # Not snapshots, nor deleted volumes that wait for their clones.
 VOLUME = re.compile(r"volume-[0-9a-f-]{36}")
@@ -22,7 +24,8 @@ def in_ceph(backend: configparser.SectionProxy) -> Sizes:
     with rados.Rados(conffile=backend["rbd_ceph_conf"], rados_id=backend["rbd_user"], conf=timeouts) as cluster:
         with cluster.open_ioctx(backend["rbd_pool"]) as pool:
             for name in filter(VOLUME.fullmatch, rbd.RBD().list(pool)):
-                with rbd.Image(pool, name, read_only=True) as image:
+                # It may have been deleted since the listing.
+                with suppress(rbd.ImageNotFound), rbd.Image(pool, name, read_only=True) as image:
                     yield name, image.size()
 
 
@@ -55,17 +58,20 @@ def in_lvm(backend: configparser.SectionProxy) -> Sizes:
             yield name, int(size)
 
 
-def main(path: str = "/etc/cinder/cinder.conf") -> None:
+def sizes(path: str = CONFIG) -> Sizes:
+    """Bytes, by the id in the volume's name."""
     config = configparser.ConfigParser(interpolation=None, strict=False)
     config.read_string(Path(path).read_text())
     readers = {"rbd": in_ceph, "nfs": on_nfs, "lvm": in_lvm}
-    volumes = []
     for name in config["DEFAULT"]["enabled_backends"].replace(",", " ").split():
         if name not in readers:
             sys.exit(f"the volumes of Cinder's backend {name} cannot be listed")
-        # Rounded down: an encrypted volume is larger by its header.
-        volumes += [{"id": file[len("volume-"):], "sizeGiB": size // GIB} for file, size in readers[name](config[name])]
-    print(json.dumps(volumes))
+        yield from ((file[len("volume-"):], size) for file, size in readers[name](config[name]))
+
+
+def main(path: str = CONFIG) -> None:
+    # Rounded down: an encrypted volume is larger by its header.
+    print(json.dumps([{"id": volume, "sizeGiB": size // GIB} for volume, size in sizes(path)]))
 
 
 if __name__ == "__main__":

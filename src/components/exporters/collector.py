@@ -17,6 +17,8 @@ CERTIFICATES = ROOT + "/etc/hastack/tls"
 INSTANCES = ROOT + "/run/hastack-instance-ha.json"
 # What openssl said of each certificate: to ask it costs more than all the rest.
 KNOWN = ROOT + "/run/hastack-certificates.json"
+PROCESS_LISTER = ROOT + "@PROCESS_LISTER@"
+RECORD_RESULTS = ROOT + "@RECORD_RESULTS@"
 TARGET = ROOT + "@TEXT_FILES@/hastack.prom"
 
 
@@ -78,6 +80,23 @@ def room():
         yield {"compute": state["room"]["host"]}, state["room"]["homeless"]
 
 
+def qemu_processes():
+    if os.path.exists(PROCESS_LISTER):
+        for line in run(sys.executable, PROCESS_LISTER).splitlines():
+            yield dict(zip(("id", "pid"), line.split())), 1
+
+
+def mismatches():
+    """Not the last result of a timer that has been removed: a comparison ends at least every 16 minutes."""
+    for kind in ("guests", "volumes"):
+        try:
+            with open(RECORD_RESULTS + kind, encoding="utf-8") as file:
+                if time.time() - os.fstat(file.fileno()).st_mtime <= 1200:
+                    yield from (({"kind": kind, "id": line.split()[0]}, 1) for line in file)
+        except FileNotFoundError:
+            pass
+
+
 def read_json(path):
     """None where there is no such file, or half of one."""
     try:
@@ -96,6 +115,8 @@ MEASURED = (
     ("hastack_certificate_end_seconds", "When a certificate ends.", certificates),
     ("hastack_done_seconds", "When hastack last did it.", done),
     ("hastack_instances_without_room", "Instances of the fullest compute host that fit on no other.", room),
+    ("hastack_qemu_process", "A QEMU process that is not part of a live migration.", qemu_processes),
+    ("hastack_record_mismatch", "A guest or volume that differs from its record.", mismatches),
 )
 
 

@@ -6,7 +6,8 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { DONE_DIRECTORY } from '../../model/done.ts';
 import { HELD_DIRECTORY, HOLD_LINES, holdPath, STAMP_DIRECTORY } from '../../model/unit.ts';
-import { COLLECTOR, TEXT_FILES } from './collector.ts';
+import { RECORD_RESULTS } from '../shared/record-checks.ts';
+import { COLLECTOR, PROCESS_LISTER, TEXT_FILES } from './collector.ts';
 
 let root: string;
 
@@ -90,4 +91,15 @@ it('says what it could not measure, and measures the rest', () => {
   const text = measured();
   expect(text).toContain('hastack_not_measured{what="hastack_certificate_end_seconds"} 1\n');
   expect(text).toContain('hastack_unit_active{unit="haproxy.service"} 1\n');
+});
+
+it('exports QEMU processes, and the recent findings of the comparisons with records', () => {
+  put(PROCESS_LISTER, 'print("a 7")');
+  put(`${RECORD_RESULTS}guests`, 'b ("web", running)\n');
+  put(`${RECORD_RESULTS}volumes`, 'c (3 GiB, recorded as 1 GiB)\n');
+  utimesSync(join(root, `${RECORD_RESULTS}volumes`), 1000, 1000);
+  expect(measured().match(/^hastack_(qemu|record).*$/gm)).toEqual([
+    'hastack_qemu_process{id="a",pid="7"} 1',
+    'hastack_record_mismatch{kind="guests",id="b"} 1',
+  ]);
 });

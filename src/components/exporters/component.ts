@@ -9,8 +9,9 @@ import { configFile } from '../../resources/config-file.ts';
 import { directory, file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { DONE_DIRECTORY } from '../../model/done.ts';
+import { QEMU_PROCESSES } from '../shared/duplicate-guests.ts';
 import { prometheusDaemon } from '../shared/prometheus-daemon.ts';
-import { COLLECTOR, TEXT_FILES } from './collector.ts';
+import { COLLECTOR, PROCESS_LISTER, TEXT_FILES } from './collector.ts';
 
 const PORT = 9100;
 const UNIT = 'prometheus-node-exporter';
@@ -79,6 +80,7 @@ function resources(ctx: HostContext): readonly Resource[] {
   return [
     ...prometheusDaemon(ctx, UNIT, args),
     directory({ path: DONE_DIRECTORY }),
+    ...(ctx.host.roles.includes('compute') ? [file({ path: PROCESS_LISTER, content: QEMU_PROCESSES })] : []),
     file({ path: PROGRAM, content: COLLECTOR, mode: '0755' }),
     configFile(ctx, {
       path: `/etc/systemd/system/${COLLECT}.service`,

@@ -1,6 +1,8 @@
 // Compute hosts: libvirt with QEMU/KVM and nova-compute. Instances are this host's own; live migration moves them to
 // another one by TLS. When RBD is there their disks are in it, else on the host.
 // Manual: https://docs.openstack.org/nova/2025.1/admin/
+import compareGuests from '#programs/nova-compute/compare_guests.py';
+import listGuests from '#programs/nova-compute/list_guests.py';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
@@ -10,8 +12,10 @@ import { seconds } from '../../model/seconds.ts';
 import { mergeOverrides } from '../../formats/overrides.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
+import { NOVA_API } from '../nova/python-api.ts';
 import { locks } from '../oslo/sections.ts';
 import { beforeClients } from '../shared/mirror.ts';
+import { GUEST_RECORDS, comparisonHealth, comparisonTimer } from '../shared/record-checks.ts';
 import { REPORTS, timer } from '../shared/timers.ts';
 import { workerHealth } from '../oslo/worker-group.ts';
 import { CEPH_SECRET, CEPH_UUID_SECRET, CONF, novaComputeConf } from './config.ts';
@@ -84,11 +88,12 @@ export default component({
       on: 'each',
       resources: (ctx) => [...libvirtFiles(ctx), ...libvirtUnits(), ...tapsStayOn(ctx), ...migrationSsh(ctx)],
     },
-    { on: 'each', resources: computeResources },
+    { on: 'each', resources: (ctx) => [...computeResources(ctx), ...guestComparison(ctx)] },
   ],
   health: (ctx) => [
     { name: 'libvirtd answers', script: 'timeout 10 virsh -c qemu:///system version --daemon | tail -n 1' },
     workerHealth(ctx, 'Nova compute', UNIT),
+    comparisonHealth(GUEST_RECORDS),
   ],
   replacement: computeIdentity,
   failure: (ctx) => [compute(ctx)],
@@ -138,6 +143,11 @@ function computeResources(ctx: HostContext): readonly Resource[] {
     // Stops and starts instances behind Nova's back.
     unit('libvirt-guests', { enabled: false, active: false }),
   ];
+}
+
+function guestComparison(ctx: HostContext): readonly Resource[] {
+  const modules = { __main__: compareGuests, list_guests: listGuests, nova_api: NOVA_API };
+  return comparisonTimer(ctx, GUEST_RECORDS, { modules, args: [CONF, ctx.host.name] });
 }
 
 function compute(ctx: ClusterContext): ComponentRule {

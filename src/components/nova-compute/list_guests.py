@@ -34,6 +34,10 @@ def describe(domain: Any) -> dict[str, Any] | None:
     }
 
 
+def guests() -> list[dict[str, Any]]:
+    found = [describe(domain) for domain in libvirt.openReadOnly("qemu:///system").listAllDomains()]
+    return [guest for guest in found if guest is not None]
+
+
 if __name__ == "__main__":
-    guests = [describe(domain) for domain in libvirt.openReadOnly("qemu:///system").listAllDomains()]
-    print(json.dumps([guest for guest in guests if guest is not None]))
+    print(json.dumps(guests()))

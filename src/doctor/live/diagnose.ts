@@ -2,6 +2,7 @@
 // explains those that depend on it. No symptom is dropped: each is a root or is listed as the effect of one. Pure.
 import { hostSymptoms } from './host-symptoms.ts';
 import type { LiveComponent, LiveReport, LiveState, RootProblem, Symptom } from './problem.ts';
+import { duplicateSymptoms, recordSymptoms } from './record-symptoms.ts';
 import { serviceSymptoms } from './service-symptoms.ts';
 
 /** A root and its effects. */
@@ -14,13 +15,17 @@ export function diagnoseLive(state: LiveState): LiveReport {
     if (chain === undefined) chains.push([symptom]);
     else chain.push(symptom);
   }
-  const problems = chains
-    .filter((chain) => chain.some(({ hosts }) => hosts.some((host) => state.hosts.includes(host))))
-    .toSorted((a, b) => urgency(a) - urgency(b))
-    .map(rootOf);
+  const isShown = (chain: Chain): boolean =>
+    chain.some(({ hosts }) => hosts.some((host) => state.hosts.includes(host)));
+  const alone = (symptoms: readonly Symptom[]): Chain[] => symptoms.map((symptom): Chain => [symptom]).filter(isShown);
+  const mismatches = alone(recordSymptoms(state));
+  const ranked = [...mismatches, ...chains.filter(isShown)].toSorted((a, b) => urgency(a) - urgency(b));
+  // Data loss comes before any outage.
+  const problems = [...alone(duplicateSymptoms(state)), ...ranked].map(rootOf);
   return {
     cluster: state.cluster.name,
-    healthy: problems.length === 0,
+    // As in `status`, wrong records leave the cluster healthy.
+    healthy: problems.length === mismatches.length,
     hosts: state.hosts,
     checks: state.checks.filter(({ host }) => state.hosts.includes(host)).length,
     problems,

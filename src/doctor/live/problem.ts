@@ -9,6 +9,7 @@ export interface LiveCheck {
   readonly ok: boolean;
   readonly detail: string;
   readonly mendsItself?: true;
+  readonly warning?: true;
 }
 
 export interface LiveComponent {

@@ -2,6 +2,8 @@
 import { expect, it } from 'vitest';
 import { sampleCluster } from '../../../test/support/sample-cluster.ts';
 import { FENCING_CHECK } from '../../components/pacemaker/overview.ts';
+import { DUPLICATE_CHECK } from '../../components/shared/duplicate-guests.ts';
+import { VOLUME_RECORDS } from '../../components/shared/record-checks.ts';
 import { diagnoseLive } from '../../doctor/live/diagnose.ts';
 import type { LiveCheck, LiveReport, LiveState } from '../../doctor/live/problem.ts';
 import { parseVitals } from '../../doctor/live/vitals.ts';
@@ -52,6 +54,23 @@ it('leads with the lost quorum and the killed process, and lists their effects b
   expect(liveText(found, false)).toMatch(
     /^critical now: Galera has no quorum.*non-Primary on ctl1 and ctl2; .*OOM killer on ctl3\n[^]*run: hastack recover/,
   );
+});
+
+it('leads with an instance that runs twice, even during an outage', () => {
+  const twice = red('', ['ctl1', 'ctl2'], 'Instance a runs').map((check) => ({ ...check, ...DUPLICATE_CHECK }));
+  const found = report({ checks: [...red('galera', ALL, NON_PRIMARY), ...twice] });
+  expect(rules(found)).toEqual(['live.instance-twice', 'live.galera-non-primary']);
+  expect(liveText(found, false)).toMatch(/^critical now: Instance a runs/);
+  expect(report({ checks: twice }).healthy).toBe(false);
+});
+
+it('warns once of a volume that several hosts report, and stays healthy', () => {
+  const about = { name: VOLUME_RECORDS.name, ok: true, warning: true as const };
+  const found = report({ checks: red('cinder', ALL).map((check) => ({ ...check, ...about })) });
+  expect(found).toMatchObject({
+    healthy: true,
+    problems: [{ rule: 'live.volume-size', severity: 'warning', hosts: ALL }],
+  });
 });
 
 it('shows why a unit last failed after a refused restart has overwritten its result', () => {

@@ -1,7 +1,7 @@
 // Watching a cluster through outages, on hosts in memory.
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { sampleCluster } from '../../../test/support/sample-cluster.ts';
+import { cloudCluster, sampleCluster } from '../../../test/support/sample-cluster.ts';
 import { fakeClock } from '../../lib/fake-clock.ts';
 import { systemRandom } from '../../lib/system-random.ts';
 // The flow loads it while it connects: here before the time of the first test runs.
@@ -145,6 +145,25 @@ describe('one look', () => {
     expect(await look(world)).toMatchObject({ unreachable: [], asking: [] });
     world.frozen.add('ctl2');
     expect(await look(world)).toMatchObject({ healthy: false, unreachable: [{ host: 'ctl2' }], asking: [] });
+  });
+
+  it('fails on both hosts of an instance that runs twice', async () => {
+    const world = wellHosts();
+    const cloud = cloudCluster({
+      hosts: cluster.hosts.map((host) => ({ ...host, roles: [...host.roles, 'compute' as const] })),
+    });
+    const answer: FakeHandler = ({ text }) => ({
+      code: 0,
+      stdout: text.includes('QEMU') ? `${'a'.repeat(36)} 7` : '',
+      stderr: '',
+    });
+    const transport = new FakeTransport(new Map(cloud.hosts.map(({ name }) => [name, answer])));
+    const { checks } = await look({ ...world, input: { ...world.input, cluster: cloud, transport } });
+    const computes = cloud.hosts.filter(({ roles }) => roles.includes('compute')).map(({ name }) => name);
+    expect(computes.length).toBeGreaterThan(1);
+    expect(checks.filter(({ component }) => component === 'instances')).toMatchObject(
+      computes.map((host) => ({ host, ok: false, detail: expect.stringContaining('at once') })),
+    );
   });
 
   it('is no status when no host answers', async () => {

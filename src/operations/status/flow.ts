@@ -11,6 +11,8 @@ import { acmeLifetimes } from '../../run/identity/acme-lifetime.ts';
 import type { ContextInput } from '../../run/context.ts';
 import { holdersFrom, hostHealth } from '../../run/health.ts';
 import type { CheckResult, HostHealth, VipHolder } from '../../run/health.ts';
+import { duplicateChecks, duplicateFinder } from './duplicates.ts';
+import type { Duplicates } from './duplicates.ts';
 import { isBeingAsked, watchHosts } from './host-watch.ts';
 import type { HostView } from './host-watch.ts';
 import type { Lifetime } from '../../run/identity/lifetimes.ts';
@@ -95,6 +97,8 @@ interface Seen {
   /** Undefined: it keeps no notes of them. */
   readonly absences: readonly Absence[] | undefined;
   readonly member: MemberSays | undefined;
+  /** Undefined: it is no compute host. */
+  readonly guests: { readonly duplicates: Duplicates } | undefined;
 }
 
 async function openWatch(input: RunInput, everyMs: number | undefined) {
@@ -155,9 +159,11 @@ async function questionsFor(input: RunInput): Promise<Questions> {
       ? stateElsewhere(input.cluster.name, new Map([[session.host, session]]))
       : undefined;
   const keepers = new Set(controlHosts(input.cluster));
-  const members = context.deployed.find(({ component }) => component.id === 'pacemaker')?.hosts ?? [];
+  const runs = (id: string, { host }: Session): boolean =>
+    context.deployed.some(({ component, hosts }) => component.id === id && hosts.some(({ name }) => name === host));
+  const findDuplicates = duplicateFinder();
   const memberOn = async (session: Session, signal: AbortSignal): Promise<MemberSays | undefined> =>
-    members.some(({ name }) => name === session.host)
+    runs('pacemaker', session)
       ? parseMember(session.host, (await session.run(READ_OVERVIEW, signal)).stdout)
       : undefined;
   return {
@@ -165,13 +171,16 @@ async function questionsFor(input: RunInput): Promise<Questions> {
     health,
     lifetimes: lifetimes(observation),
     async ask(session, signal) {
-      const [checks, copy, absences, member] = await Promise.all([
+      const [checks, copy, absences, member, guests] = await Promise.all([
         lookAt(session, health.get(session.host), signal),
         copyOn(session),
         keepers.has(session.host) ? readAbsences(session, signal) : undefined,
         memberOn(session, signal),
+        runs('nova-compute', session)
+          ? findDuplicates(session, signal).then((duplicates) => ({ duplicates }))
+          : undefined,
       ]);
-      return { checks, copy, absences, member };
+      return { checks, copy, absences, member, guests };
     },
   };
 }
@@ -202,7 +211,8 @@ function statusOf(
   const verdicts = (pacemaker?.verdicts ?? [])
     .filter(({ host }) => views.some((view) => view.host === host && !isBeingAsked(view)))
     .map((verdict) => ({ component: 'pacemaker', ...verdict }));
-  const own = [...checks, ...verdicts].filter(shown);
+  const duplicates = views.flatMap(({ host, seen }) => (seen?.guests ? [[host, seen.guests.duplicates] as const] : []));
+  const own = [...duplicateChecks(new Map(duplicates)), ...checks, ...verdicts].filter(shown);
   const vips = holdersFrom(
     cluster,
     views.map(({ host, addresses = '' }) => ({ host, text: addresses })),

@@ -267,7 +267,7 @@ END`;
  * These need more than a script: a mail server that is away (monitoring.test.ts), a full cloud (monitoring-room.test.ts),
  * an ACME server that is down (acme.test.ts), a user of the portal (desktop-edge.test.ts), Swift (swift.test.ts),
  * Valkey (telemetry.test.ts), Octavia (octavia.test.ts), a failed backup (scheduled-backups.test.ts).
- * The other alerts of backups have fired only in promtool's tests.
+ * The other alerts of backups, and those of instances and volumes, have fired only in promtool's tests.
  */
 export const OWN_TESTS = [
   'AlertsUndelivered',
@@ -282,4 +282,7 @@ export const OWN_TESTS = [
   'BackupProofFailed',
   'BackupProofOld',
   'BackupsNotScheduled',
+  'InstanceRunsTwice',
+  'GuestWithoutRecord',
+  'VolumeSizeDiffers',
 ];

@@ -14,9 +14,10 @@ import { messaging } from './messaging.ts';
 import { mirror } from './mirror.ts';
 import { objects } from './objects.ts';
 import { pacemaker } from './pacemaker.ts';
+import { records } from './records.ts';
 import { telemetry } from './telemetry.ts';
 
 export function alertsOf(ctx: ClusterContext): readonly Alert[] {
   const subjects = [hosts, balancers, database, mirror, messaging, pacemaker, ceph, objects, desktops, telemetry];
-  return [...subjects, loadBalancers, care, backups, itself].flatMap((alerts) => alerts(ctx));
+  return [...subjects, loadBalancers, records, care, backups, itself].flatMap((alerts) => alerts(ctx));
 }
