@@ -25,6 +25,8 @@ interface Guest {
 
 interface Target {
   readonly state?: string;
+  /** Nova lists it as down until this minute. */
+  readonly upAt?: number;
   readonly reserved?: number;
   readonly ratio?: number;
   readonly features?: readonly string[];
@@ -60,7 +62,10 @@ function nova(guests: readonly Guest[], targets: readonly Target[] = [{}]) {
     if (guest) return { server: serverOf(guest), migrations: guest.record ? [{ ...guest.record }] : [] };
     const host = hosts.find(({ id }) => words.has(id));
     if (host) return { total: 8192, reserved: host.reserved ?? 0, allocation_ratio: host.ratio ?? 1, usages: {} };
-    return { servers: guests.map(serverOf), ...hostLists(hosts) };
+    const now = hosts.map((each) =>
+      clock.monotonic() < start + (each.upAt ?? 0) * MINUTE ? { ...each, state: 'down' } : each,
+    );
+    return { servers: guests.map(serverOf), ...hostLists(now) };
   };
   const session = { request: async (_service: string, call: ApiCall) => answer(call) } as Session;
   const desk: CloudDesk = { loggedIn: async (use) => use(session), clock };
@@ -99,6 +104,17 @@ function hostLists(hosts: readonly (Target & { readonly id: string })[]): object
     })),
   };
 }
+
+it('waits for the first report of a host that has just rebooted, and shuts nothing down', async () => {
+  const { acts, drain } = nova([{ id: 'web' }], [{ upAt: 1 }]);
+  expect([await drain(true), acts]).toEqual(['1 moved', ['migrate web at 1']]);
+});
+
+it('waits only once for a host that stays down', async () => {
+  const { acts, drain } = nova([{ id: 'web', ends: 'error' }], [{}, { state: 'down' }]);
+  await drain();
+  expect(acts).toEqual(['migrate web at 2', 'migrate web at 3']);
+});
 
 it('follows a long migration to its end before it starts the next, largest first', async () => {
   const { acts, drain } = nova([

@@ -5,6 +5,7 @@ import { HastackError } from '../../model/error.ts';
 import { enableComputeHost, listComputeHosts } from '../../openstack/compute-hosts.ts';
 import { listInstances } from '../../openstack/instances.ts';
 import type { CloudInstance } from '../../openstack/instances.ts';
+import { destinationWaiter } from './destinations.ts';
 import { isBusy } from './instance-states.ts';
 import { moveAway } from './migrate.ts';
 import { leaving, lookAtCloud, movesFrom, OUT_OF_USE, startWith, stopWith } from './moves.ts';
@@ -18,6 +19,8 @@ export interface Emptying {
 
 /** Resolves with what became of them. */
 export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, tell }: Emptying): Promise<string> {
+  const awaitDestinations = destinationWaiter(desk, host, tell);
+  await awaitDestinations();
   const look = await lookAtCloud(desk);
   const machine = look.machines.find(({ name }) => name === host);
   if (machine === undefined) return 'it runs none';
@@ -37,9 +40,10 @@ export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, 
     const total = reasons.size + round.length;
     for (const instance of round) {
       tell(`instance ${reasons.size + 1} of ${total} moves`);
+      const move = async (): Promise<string | undefined> => moveAway(desk, host, instance);
       // A second attempt often succeeds.
       // oxlint-disable-next-line no-await-in-loop
-      reasons.set(instance.id, (await moveAway(desk, host, instance)) && (await moveAway(desk, host, instance)));
+      reasons.set(instance.id, (await move()) && (await awaitDestinations().then(move)));
     }
   }
   const left = leaving(host, instances);
