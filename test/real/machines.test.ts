@@ -260,7 +260,8 @@ cp -r /root/.ssh /home/deployer/; chown -R deployer: /home/deployer/.ssh`,
     await power(lab, host, { action: 'reset', bootSeconds: 0 });
     await healthy();
     await soon('the guest runs', async () => expect(await guestOn(host)).toMatch(CONFINED), 15 * MINUTES);
-    await until('the guest answers', 300, answers);
+    // The metadata agent starts several Python processes, which share the one CPU with the booting guest.
+    await until('the guest answers', 900, answers);
   });
 
   it('end with an empty plan, no failed unit, no AppArmor denial and no address on the external network', async () => {

@@ -123,6 +123,7 @@ describe('a server with every role', () => {
     await remove(cloud);
     expect([...cloud.members.OVN_Southbound]).toEqual(['srv2', 'srv3', 'srv4']);
     expect([...cloud.stopped].filter((each) => !each.startsWith('srv1 ')).toSorted()).toEqual([
+      'srv5 hastack-ovn-mac-bindings.timer',
       'srv5 ovn-central',
       'srv5 ovn-northd',
       'srv5 ovn-ovsdb-server-nb',
