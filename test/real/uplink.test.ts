@@ -39,7 +39,7 @@ describe.skipIf(TWINS === undefined)('a gateway with an external link', { timeou
     );
   };
   const planIsEmpty = async (): Promise<string> => hastack('plan', '--lab', '--detailed-exitcode', SPEC);
-  const heal = async (): Promise<string> => hastack('lab', 'heal', '--spec', SPEC);
+  const heal = async (): Promise<string> => hastack('lab', 'heal', SPEC);
 
   beforeAll(async () => {
     lab = await labOf(SPEC);
