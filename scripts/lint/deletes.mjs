@@ -15,6 +15,7 @@ const UNCHECKED = [
   'lab/redfish.ts',
   'net/',
   'operations/monitoring/host-silence.ts',
+  'operations/restore/corrections/', // SQL on restored records: see "Who deletes cloud objects" in ARCHITECTURE.md.
   'resources/',
 ];
 

@@ -54,6 +54,7 @@ const BUILDS_ON = {
   rescue: ['cloud', 'verify'],
   restart: ['apply'],
   restore: ['backup'],
+  adopt: ['backup', 'restore'],
   rotate: ['apply'],
   status: ['maintenance', 'monitoring'],
 };

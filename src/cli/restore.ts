@@ -21,6 +21,8 @@ interface RestoreFlags {
   readonly identity?: string;
 }
 
+const ADOPT = 'What was created since the backup has no record until you run `hastack instance adopt ID`.';
+
 export const restoreCommand = command<RestoreFlags, [string]>({
   brief: 'Restore a backup onto the cluster',
   usage: '--from DIR [--only PART,...] [--dry-run] [--lab] [SPEC]',
@@ -29,7 +31,8 @@ export const restoreCommand = command<RestoreFlags, [string]>({
     'prepared while the cluster runs. The services that use the databases are then stopped, the data is restored and',
     'compared with the backup, and the services are started and checked. If the command is interrupted, run it again',
     'to resume.',
-    'It refuses when instances or volumes differ from the backup; --dry-run lists the differences.',
+    'The records of instances, ports and volumes that have changed since the backup are corrected to what is there now;',
+    '--dry-run lists them. Newer ones are kept until `hastack instance adopt`. It refuses what it cannot correct.',
     'Parts: galera, keystone (its keys), rabbitmq, ovn-central, swift-rings and valkey, as deployed. --only selects some of them.',
     '`--only state` restores into an empty state directory and contacts no host.',
   ].join('\n'),
@@ -56,7 +59,7 @@ export const restoreCommand = command<RestoreFlags, [string]>({
       brief: 'Only these parts',
     },
     dryRun: toggle('Say what would be destroyed and done, and stop'),
-    acceptDifferences: toggle('Restore although instances or volumes differ, if none of them could run twice'),
+    acceptDifferences: toggle('Restore although some differences cannot be corrected, if no guest could run twice'),
     identity: text('FILE', 'age identity to read it with; that of the state directory unless given'),
   },
   positional: { kind: 'tuple', parameters: [specArgument] },
@@ -116,7 +119,8 @@ async function agreed({ flags, world }: Call<RestoreFlags>, plan: RestorePlan): 
 function resultText({ plan, seconds }: RestoreResult): string {
   const done = `restored and healthy after ${formatDuration(seconds)}; \`hastack plan\` says what differs from the spec`;
   const heading = 'These changed after the backup; see "If the cloud has changed" in docs/guide/backup.md:';
-  return [done, ...differenceLines(heading, plan), ...plan.notices, ''].join('\n');
+  const newer = plan.differences.some(({ change }) => change === 'created') ? [ADOPT] : [];
+  return [done, ...differenceLines(heading, plan), ...newer, ...plan.notices, ''].join('\n');
 }
 
 function differenceLines(heading: string, { differences }: RestorePlan): readonly string[] {
@@ -134,7 +138,7 @@ export function planText(plan: RestorePlan): string {
     ...steps.map(({ host, does }) => `  ${host}: ${does}`),
     ...(plan.notices.length === 0 ? [] : ['Afterwards:', ...plan.notices.map((notice) => `  ${notice}`)]),
     ...differenceLines('The cloud differs from the backup:', plan),
-    ...(plan.refused ? ['The restore would be refused because of these differences.'] : []),
+    ...(plan.refused ? ['The restore would be refused because of the marked differences.'] : []),
     '',
   ].join('\n');
 }

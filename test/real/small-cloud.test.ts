@@ -29,7 +29,7 @@ describe('a small cloud in use', { timeout: 40 * MINUTES }, () => {
   it('the tenant moves in', async () => moveIn(await cloud.lab()));
   it('verify passes', async () => verify(cloud));
   it('a second QEMU of an instance fails status until it is killed', async () => secondQemuFailsStatus(cloud));
-  describe('restoring a cloud that has changed', () => restoreSteps(() => cloud));
+  describe('restoring a cloud that has changed', () => restoreSteps(() => cloud, 'short'));
   it('a course grows and keeps its students', async () => growCourse(cloud));
   it('a project is removed with its instance and network', async () => removeProject(cloud, 'p1'));
   it('a second apply changes nothing', async () => applyAgain(cloud));

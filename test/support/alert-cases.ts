@@ -227,7 +227,10 @@ export const ALERT_CASES: readonly AlertCase[] = [
       'hastack_qemu_process{host="ctl3",id="b",pid="8"}': '_x16 1x224',
     },
   },
-  { alert: 'VolumeSizeDiffers', but: { 'hastack_record_mismatch{host="ctl1",kind="volumes",id="d"}': '1x20 stale' } },
+  {
+    alert: 'VolumeDiffersFromRecord',
+    but: { 'hastack_record_mismatch{host="ctl1",kind="volumes",id="d"}': '1x20 stale' },
+  },
   { alert: 'NoRoom', but: all(/without_room/, '3x20 0x220') },
   { alert: 'NotMeasured', but: { 'up{host="ctl3",job="node"}': '0x20 1x220' } },
   { alert: 'NotMeasured', but: { 'up{host="ctl1",job="ceph"}': '0x20 1x220' } },

@@ -64,9 +64,9 @@ def sizes(path: str = CONFIG) -> Sizes:
     config.read_string(Path(path).read_text())
     readers = {"rbd": in_ceph, "nfs": on_nfs, "lvm": in_lvm}
     for name in config["DEFAULT"]["enabled_backends"].replace(",", " ").split():
-        if name not in readers:
-            sys.exit(f"the volumes of Cinder's backend {name} cannot be listed")
-        yield from ((file[len("volume-"):], size) for file, size in readers[name](config[name]))
+        # Other backends are the operator's own.
+        if name in readers:
+            yield from ((file[len("volume-"):], size) for file, size in readers[name](config[name]))
 
 
 def main(path: str = CONFIG) -> None:

@@ -1,9 +1,12 @@
-"""Prints `UUID DESCRIPTION` for each guest of this host that Nova has no record of. Read-only.
+"""Prints `UUID DESCRIPTION` for each guest of this host that Nova has no record of, and keeps its base images.
 
 Fails if libvirt or Nova does not answer.
 """
 import json
+import os
+import struct
 import sys
+from contextlib import suppress
 from typing import Any
 
 from list_guests import guests
@@ -19,6 +22,16 @@ def is_unknown(nova: Any, uuid: str) -> bool:
     return False
 
 
+def keep_base_images(guest: dict[str, Any]) -> None:
+    """Nova removes a base image that no known instance uses, a day after its last modification."""
+    for disk in guest["disks"]:
+        if disk["volume"] is None and disk["format"] == "qcow2":
+            with suppress(FileNotFoundError), open(disk["source"], "rb") as file:
+                offset, length = struct.unpack(">8xQI", file.read(20))
+                file.seek(offset)
+                os.utime(file.read(length))
+
+
 def main(config: str, host: str) -> None:
     own = {guest["id"] for guest in guests()}
     if not own:
@@ -30,6 +43,7 @@ def main(config: str, host: str) -> None:
     # Listed again: a delete removes the guest before its record.
     for guest in guests() if unknown else []:
         if guest["id"] in unknown:
+            keep_base_images(guest)
             print(guest["id"], f"({json.dumps(guest['name'])}, {'running' if guest['running'] else 'stopped'})")
 
 

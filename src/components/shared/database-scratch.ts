@@ -1,6 +1,7 @@
 // A backup restored into a MariaDB of its own on a member: another directory, a socket, no network, no privileges, little
 // memory, and an end by itself when nobody ends it.
 import type { BackupScratch, RestoreTarget } from '../../model/backup.ts';
+import type { Script } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
 import { checksumScript, roomCheck, UNPACK } from './database-copy.ts';
 
@@ -44,9 +45,14 @@ printf '%s\\n' "$out" | grep -c 'OK$'`,
   };
 }
 
-function query(target: RestoreTarget, sql: string): { readonly text: string; readonly timeout: number } {
-  const options = sh`--batch --raw --skip-column-names --default-character-set=utf8mb4 -e ${sql}`;
-  return { text: `${clientOf(target, 'mariadb')} ${options}`, timeout: 600 };
+function query(target: RestoreTarget, sql: string): Script {
+  return sqlScript(sql, clientOf(target, 'mariadb'));
+}
+
+/** Prints the rows unescaped. The statements go through a pipe, since they can be longer than an argument list. */
+export function sqlScript(sql: string, client = 'mariadb'): Script {
+  const options = '--batch --raw --binary-mode --skip-column-names --default-character-set=utf8mb4';
+  return { text: `${sh`printf '%s\\n' ${sql}`} | ${client} ${options}`, timeout: 600 };
 }
 
 function remove(target: RestoreTarget): { readonly text: string; readonly timeout: number } {

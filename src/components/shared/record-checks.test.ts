@@ -1,6 +1,6 @@
 // The deployed comparisons, run by their units' commands and read by their health checks. libvirt, Nova, MariaDB and LVM are mocks.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -55,10 +55,12 @@ describe('guests', () => {
   function guests(answers: Readonly<Record<string, number>>): string {
     const directory = '/usr/local/lib/hastack/compare-guests';
     const libvirt = `from types import SimpleNamespace as Mock
-XML = '<domain><metadata><n:instance xmlns:n="n"><n:name>%s&#10;$(id)</n:name></n:instance></metadata></domain>'
+VIR_DOMAIN_PAUSED = VIR_DOMAIN_PAUSED_USER = 3
+XML = """<domain><metadata><n:instance xmlns:n="n"><n:name>%s&#10;$(id)</n:name></n:instance></metadata>
+<devices><disk><driver type="qcow2"/><target dev="vda"/><source file="${root}/disk"/></disk></devices></domain>"""
 ids = ${JSON.stringify(Object.keys(answers))}
 def openReadOnly(uri):
-    found = [Mock(XMLDesc=lambda: XML, UUIDString=each.strip, isActive=lambda: 1) for each in ids]
+    found = [Mock(XMLDesc=lambda: XML, UUIDString=each.strip, isActive=lambda: 1, state=lambda: (1, 1)) for each in ids]
     ids[:] = [each for each in ids if each != "deleted"]
     return Mock(listAllDomains=lambda: found)`;
     const nova = `from types import SimpleNamespace as Mock
@@ -81,13 +83,27 @@ def api(config):
     expect(guests({ newer: 500 })).toMatch(/^0 not compared/);
   });
 
+  it('keep their base image, which Nova would remove after a day', () => {
+    const base = join(root, 'base');
+    put('/base', '');
+    utimesSync(base, 0, 0);
+    const header = Buffer.alloc(104);
+    header.writeBigUInt64BE(104n, 8);
+    header.writeUInt32BE(base.length, 16);
+    writeFileSync(join(root, 'disk'), Buffer.concat([header, Buffer.from(base)]));
+    guests({ here: 200 });
+    expect(statSync(base).mtimeMs).toBe(0);
+    guests({ newer: 404 });
+    expect(statSync(base).mtimeMs).toBeGreaterThan(0);
+  });
+
   it('are not listed while they move or are deleted', () => {
     expect(guests({ here: 500, moving: 200, deleted: 404 })).toBe('0 no difference\n');
   });
 
   it('are counted beyond twenty', () => {
     const many = Object.fromEntries(Array.from({ length: 23 }, (_, index) => [`g${index}`, 404]));
-    expect(guests(many)).toMatch(/^1 .*, g19 \S+ running\) and 3 more in \S+compare-guests\. Export.*\n$/);
+    expect(guests(many)).toMatch(/^1 .*, g19 \S+ running\) and 3 more in \S+compare-guests\. Give.*\n$/);
   });
 });
 
@@ -109,12 +125,13 @@ for found in db.execute(sys.argv[-1]): print(*found, sep="\\t")`;
     put('/etc/cinder/cinder.conf', '[DEFAULT]\nenabled_backends = lvm\n[lvm]\nvolume_group = g\n');
     put('/bin/lvs', `#!/bin/sh\necho volume-${ID} ${gib * 2 ** 30}`);
     put('/bin/mariadb', DATABASE);
-    put('/bin/mariadb.json', JSON.stringify([before, after].map((row) => ({ ...SETTLED, ...row }))));
+    put('/bin/mariadb.json', JSON.stringify([before, before, after, after].map((row) => ({ ...SETTLED, ...row }))));
     return compared(VOLUME_RECORDS);
   }
 
   it('are listed when larger or smaller than their record, and no longer when the database is down', () => {
-    expect(volumes(3, {})).toMatch(/^1 .*: v \(3 GiB, recorded as 1 GiB\)\. Extend/);
+    expect(volumes(3, {})).toMatch(/^1 .*: v \(3 GiB, recorded as 1 GiB\)\. Without/);
+    expect(volumes(1, { deleted: 1 })).toContain(`${ID} (1 GiB, no record)`);
     expect(volumes(1, { size: 2, migration_status: 'success' })).toContain('v (1 GiB, recorded as 2 GiB)');
     put('/bin/mariadb', '#!/bin/sh\nexit 1');
     expect(compared(VOLUME_RECORDS)).toMatch(/^0 not compared/);
@@ -127,6 +144,7 @@ for found in db.execute(sys.argv[-1]): print(*found, sep="\\t")`;
     ['extended during the comparison', 3, {}, { size: 3 }],
     ['migrating', 3, { migration_status: 'migrating' }, { migration_status: 'migrating' }],
     ['deleted', 3, {}, { deleted: 1 }],
+    ['created', 1, { deleted: 1 }, {}],
   ])('are not listed when %s', (_name, gib, before, after) => {
     expect(volumes(gib, before, after)).toBe('0 no difference\n');
   });

@@ -24,15 +24,15 @@ export const GUEST_RECORDS: RecordCheck = {
   name: 'Guests have a record in Nova',
   rule: 'live.guest-without-record',
   finding: 'guest without a record in Nova',
-  fix: `Export its disks if they are needed, then remove it with virsh destroy and virsh undefine. ${GUIDE}`,
+  fix: `Give it one with hastack instance adopt ID. ${GUIDE}`,
 };
 
 export const VOLUME_RECORDS: RecordCheck = {
   kind: 'volumes',
-  name: 'Volumes have their recorded size',
-  rule: 'live.volume-size',
-  finding: 'volume whose size differs from its record in Cinder',
-  fix: `Extend it beyond both sizes, which corrects the record; less than its real size truncates it. ${GUIDE}`,
+  name: 'Volumes match their records',
+  rule: 'live.volume-record',
+  finding: "volume that differs from Cinder's records",
+  fix: `Without a record: hastack instance adopt --project NAME ID. With another size: extend it beyond both sizes; less than its real size truncates it. ${GUIDE}`,
 };
 
 /** Followed by the kind. */

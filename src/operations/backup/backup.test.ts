@@ -352,8 +352,10 @@ describe('restoring', () => {
     damage();
     const corrections = `[ ! -s /var/lib/active ]; echo corrected >${DATA}/user`;
     const failing = { ...wanted, secretSteps: [{ host: 'ctl1', does: 'keys', script: { text: 'exit 1' } }] };
-    await expect(gated((await world()).tools, failing, { corrections })).rejects.toThrow('exit status 1');
-    await gated((await world()).tools, wanted, { corrections: 'exit 1' });
+    await expect(gated((await world()).tools, failing, { corrections: { store: corrections } })).rejects.toThrow(
+      'exit status 1',
+    );
+    await gated((await world()).tools, wanted, { corrections: { store: 'exit 1' } });
     expect(readFileSync(at('ctl1', 'db/user'), 'utf8')).toBe('corrected\n');
   });
 

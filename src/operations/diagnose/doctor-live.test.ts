@@ -69,7 +69,7 @@ it('warns once of a volume that several hosts report, and stays healthy', () => 
   const found = report({ checks: red('cinder', ALL).map((check) => ({ ...check, ...about })) });
   expect(found).toMatchObject({
     healthy: true,
-    problems: [{ rule: 'live.volume-size', severity: 'warning', hosts: ALL }],
+    problems: [{ rule: 'live.volume-record', severity: 'warning', hosts: ALL }],
   });
 });
 

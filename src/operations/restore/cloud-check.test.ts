@@ -23,7 +23,9 @@ const context = { cluster, deployed, identity: placeholderIdentity(cluster, depl
 async function gateOf(only: string) {
   const transport = new FakeTransport(new Map([['ctl1', () => ({ code: 1, stdout: '', stderr: '' })]]));
   const tools = { sessions: new Map([['ctl1', await transport.connect('ctl1')]]) } as unknown as BackupTools;
-  const streams = backupParts(context).flatMap((backup) => (backup.name === only ? [{ part: { name: only }, backup, host: 'ctl1' }] : []));
+  const streams = backupParts(context).flatMap((backup) =>
+    backup.name === only ? [{ part: { name: only }, backup, host: 'ctl1' }] : [],
+  );
   expect(streams).toHaveLength(1);
   const restoring = { key: 'abcdef', streams } as unknown as Restoring;
   const { scripts } = componentCorrections(context);
@@ -32,7 +34,7 @@ async function gateOf(only: string) {
 
 it("corrects the backup scheduler's records when the databases are restored, and only then", async () => {
   expect(await (await gateOf('galera'))?.decide?.()).toEqual({
-    corrections: expect.stringMatching(/USE hastack_backups;.*'hold'/s),
+    corrections: expect.objectContaining({ galera: expect.stringMatching(/USE hastack_backups;.*'hold'/s) }),
   });
   expect(await gateOf('rabbitmq')).toBeUndefined();
 });

@@ -1,98 +1,133 @@
-import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { correctionsOf } from './corrections.ts';
+import { compared, guest, instance, ovnPort, port, volumeDisk } from './testing/sample-cloud.ts';
+import type { Changes } from './testing/sample-cloud.ts';
 import { anythingAtRisk, describeDifference, differencesOf } from './differences.ts';
-import type { Guest, Inventory } from './inventory.ts';
-import type { InstanceRecord } from './records.ts';
 
-const SHAPE = {
-  id: 'i1',
-  name: 'web',
-  host: 'a',
-  vcpus: 1,
-  memoryMiB: 512,
-  diskGiB: 5,
-  volumes: [],
-  files: [],
-  macs: ['m1'],
-};
-const VOLUME = { id: 'v1', storageId: 'v1', name: 'data', status: 'available', sizeGiB: 1 };
-
-const ON_SNAPSHOT = { volumes: ['v1'], files: [{ volume: 'v1', name: 'volume-v1.s1', format: 'qcow2' }] };
-
-function inventory(guests: readonly Partial<Guest>[], volumes = [{ id: 'v1', sizeGiB: 1 }]): Inventory {
-  return {
-    guests: { found: guests.map((guest) => ({ ...SHAPE, running: true, ...guest })), unread: [] },
-    volumes: { found: volumes, unread: [] },
-    storeShrinks: true,
-  };
-}
-
-function changes(record: Partial<InstanceRecord>, now: Inventory, volumes = [VOLUME]): readonly string[] {
-  return differencesOf({ instances: [{ ...SHAPE, state: 'active', ...record }], volumes }, now).map(
-    ({ id, change, unsafe }) => `${id} ${change}${unsafe ? ' unsafe' : ''}`,
+function changes(changed: Changes): readonly string[] {
+  return differencesOf(compared(changed)).map(
+    ({ id, change, unsafe, uncorrected }) => `${id} ${change}${unsafe ? ' unsafe' : uncorrected ? ' uncorrected' : ''}`,
   );
 }
 
-it.each<[string, Partial<InstanceRecord>, Partial<Guest>[], string[]]>([
-  ['nothing', {}, [{}], []],
-  ['a live migration', {}, [{ host: 'b' }], ['i1 moved unsafe']],
-  ['an evacuation, with the old definition left', {}, [{ running: false }, { host: 'b' }], ['i1 moved unsafe']],
-  ['a second guest', {}, [{}, { host: 'b' }], ['i1 moved unsafe']],
-  ['a stale definition elsewhere', {}, [{}, { host: 'b', running: false }], []],
-  ['a moved guest that is shut down', {}, [{ host: 'b', running: false }], ['i1 moved', 'i1 stopped']],
-  ['an unshelved instance', { host: null, state: 'shelved_offloaded' }, [{}], ['i1 moved unsafe']],
-  ['a shelved instance', { host: null, state: 'shelved_offloaded' }, [], []],
-  ['a resize', {}, [{ memoryMiB: 1024 }], ['i1 resized']],
-  ['a start', { state: 'stopped' }, [{}], ['i1 started']],
-  ['a deletion', {}, [], ['i1 deleted']],
-  ['an old volume attached', {}, [{ volumes: ['v1'] }], ['i1 attachments unsafe']],
-  ['a new volume attached', {}, [{ volumes: ['v2'] }], ['i1 attachments']],
-  ['a volume detached', { volumes: ['v1'] }, [{}], ['i1 attachments']],
-  ['a rescued instance', { volumes: ['v1'], state: 'rescued' }, [{}], []],
-  ['an NFS volume', { volumes: ['v1'], files: ['volume-v1.s1'] }, [ON_SNAPSHOT], []],
-  ['a snapshot of an NFS volume', { volumes: ['v1'], files: ['volume-v1'] }, [ON_SNAPSHOT], ['i1 snapshot']],
-  ['another port', {}, [{ macs: ['m2'] }], ['i1 attachments', 'i1 attachments']],
-  ['a new instance', {}, [{}, { id: 'i2' }], ['i2 created']],
-  ['a new instance on an old volume', {}, [{}, { id: 'i2', volumes: ['v1'] }], ['i2 created unsafe']],
-])('finds %s', (_, record, guests, expected) => {
-  expect(changes(record, inventory(guests))).toEqual(expected);
-});
+const STOPPED = { running: false, state: 'stopped' } as const;
+const ISCSI = { ...volumeDisk('v1'), ceph: null, source: '/dev/sdb' };
+const ON_NFS = {
+  guests: [guest({ disks: [{ ...volumeDisk('v1'), ceph: null, source: '/mnt/volume-v1.s1' }] })],
+  attachments: [{ instance: 'i1', volume: 'v1' }],
+};
+const mapped = (driver: string, file: string) => ({ mappings: [{ instance: 'i1', volume: 'v1', driver, file }] });
+const unread = [{ host: 'a', reason: 'unreachable' }];
 
-it('finds grown, new and deleted volumes, by their names on the storage', () => {
-  expect(changes({}, inventory([{}], [{ id: 'v1', sizeGiB: 3 }]))).toEqual(['v1 resized']);
-  expect(changes({}, inventory([{}], [{ id: 'v2', sizeGiB: 1 }]))).toEqual(['v1 deleted', 'v2 created']);
-  expect(changes({}, inventory([{}], [{ id: 'v2', sizeGiB: 1 }]), [{ ...VOLUME, storageId: 'v2' }])).toEqual([]);
-  expect(changes({}, inventory([{}], []), [{ ...VOLUME, status: 'error' }])).toEqual([]);
-});
-
-it('does not take the guests of an unreachable host for deleted', () => {
-  const now = { ...inventory([]), guests: { found: [], unread: [{ host: 'a', reason: 'unreachable' }] } };
-  expect(changes({}, now)).toEqual(['a unknown']);
-  expect(changes({ host: 'b' }, now)).toEqual(['a unknown', 'i1 unknown']);
-  expect(anythingAtRisk({ ...now, volumes: { found: [], unread: [] } })).toBe(true);
-});
-
-it('cannot accept storage that is unreadable and would shrink a volume', () => {
-  const now = { ...inventory([{}]), volumes: { found: [], unread: [{ host: 'a', reason: 'timed out' }] } };
-  expect(changes({}, now)).toEqual(['a unknown unsafe']);
-  expect(changes({}, { ...now, storeShrinks: false })).toEqual(['a unknown']);
-});
-
-it('corrects the size of a grown volume and the file of one with a new snapshot, and nothing else', () => {
-  const instances = [{ ...SHAPE, state: 'active', volumes: ['v1'], files: ['volume-v1'] }];
-  const script = correctionsOf({ instances, volumes: [VOLUME] }, inventory([ON_SNAPSHOT], [{ id: 'v1', sizeGiB: 3 }]));
-  const { stdout } = spawnSync('sh', ['-c', `mariadb() { printf '%s\\n' "$2"; }\n${script}`], { encoding: 'utf8' });
-  expect(stdout.trim().split('\n')).toEqual([
-    "UPDATE cinder.volumes SET size = 3 WHERE id = 'v1'",
-    "UPDATE nova.block_device_mapping SET connection_info = JSON_SET(connection_info, '$.data.name', 'volume-v1.s1', '$.data.format', 'qcow2') WHERE deleted = 0 AND instance_uuid = 'i1' AND volume_id = 'v1'",
-  ]);
-  expect(correctionsOf({ instances: [], volumes: [VOLUME] }, inventory([]))).toBe('');
+it.each<[string, Changes, string[]]>([
+  ['nothing', {}, []],
+  ['a live migration', { guests: [guest({ host: 'b' })] }, ['i1 moved']],
+  ['an evacuation, with the old definition left', { guests: [guest(STOPPED), guest({ host: 'b' })] }, ['i1 moved']],
+  [
+    'an evacuation and a stop, by the newer definition',
+    { guests: [guest(STOPPED), guest({ ...STOPPED, host: 'b', definedAt: '2027-02' })] },
+    ['i1 moved', 'i1 stopped'],
+  ],
+  ['a second guest', { guests: [guest(), guest({ host: 'b' })] }, ['i1 duplicate unsafe']],
+  ['a stale definition elsewhere', { guests: [guest(), guest({ ...STOPPED, host: 'b' })] }, []],
+  ['a move to a newer host', { guests: [guest({ host: 'c' })] }, ['i1 moved unsafe']],
+  ['the same, shut down', { guests: [guest({ ...STOPPED, host: 'c' })] }, ['i1 moved uncorrected', 'i1 stopped']],
+  [
+    'a guest that waits to be resumed after a reboot of its host',
+    { guests: [guest({ running: false, state: null })] },
+    [],
+  ],
+  [
+    'an unshelved instance',
+    { instances: [instance({ host: null, state: 'shelved_offloaded' })] },
+    ['i1 moved', 'i1 started'],
+  ],
+  ['a shelved instance', { instances: [instance({ host: null, state: 'shelved_offloaded' })], guests: [] }, []],
+  ['a resize', { guests: [guest({ memoryMiB: 1024 })] }, ['i1 resized']],
+  ['a resize that was not yet confirmed', { instances: [instance({ state: 'resized' })] }, ['i1 started']],
+  ['a start', { instances: [instance({ state: 'stopped' })] }, ['i1 started']],
+  ['a task that never ends', { instances: [instance({ task: 'deleting' })] }, ['i1 busy']],
+  ['a deletion', { guests: [] }, ['i1 deleted']],
+  ['an attached volume', { guests: [guest({ disks: [volumeDisk('v1')] })] }, ['i1 attachments']],
+  ['an attached LVM volume', { guests: [guest({ disks: [ISCSI] })] }, ['i1 attachments unsafe']],
+  [
+    'an attached encrypted volume',
+    { guests: [guest({ disks: [{ ...volumeDisk('v1'), encrypted: true }] })] },
+    ['i1 attachments unsafe'],
+  ],
+  ['a detached volume', mapped('rbd', 'x'), ['i1 attachments']],
+  [
+    'a rescued instance that is off',
+    { instances: [instance({ state: 'rescued' })], guests: [guest({ running: false, state: 'rescued' })] },
+    [],
+  ],
+  ['a resize that still waits', { guests: [guest({ resizing: true })] }, ['i1 busy uncorrected']],
+  [
+    "a deleted instance's definition, whose volume another guest has",
+    {
+      guests: [
+        guest({ running: false, state: null, disks: [volumeDisk('v1')] }),
+        guest({ id: 'i2', ports: [], disks: [volumeDisk('v1')] }),
+      ],
+    },
+    ['i2 created', 'i1 deleted'],
+  ],
+  [
+    'two guests on one volume',
+    {
+      instances: [],
+      guests: [guest({ disks: [volumeDisk('v1')] }), guest({ id: 'i2', ports: [], disks: [volumeDisk('v1')] })],
+    },
+    ['i1 created', 'i1 duplicate unsafe', 'i2 created', 'i2 duplicate unsafe'],
+  ],
+  [
+    'no move to an old definition while its host does not answer',
+    { guests: [guest({ running: false, state: null, host: 'b' })], unreadGuests: unread },
+    ['a unknown uncorrected'],
+  ],
+  [
+    "a volume on the operator's own backend",
+    {
+      stored: [],
+      volumes: [{ id: 'v1', storageId: 'v1', name: '', project: 'p', backend: 'san', status: 'available', sizeGiB: 1 }],
+    },
+    ['v1 unknown uncorrected'],
+  ],
+  ['an NFS volume', { ...ON_NFS, ...mapped('nfs', 'volume-v1.s1') }, []],
+  ['a snapshot of an NFS volume', { ...ON_NFS, ...mapped('nfs', 'volume-v1') }, ['i1 snapshot']],
+  [
+    'another port',
+    { guests: [guest({ ports: [port(2)] })], ovnPorts: [ovnPort(2)] },
+    ['i1 attachments', 'i1 attachments'],
+  ],
+  [
+    'a port on a newer network',
+    { guests: [guest({ ports: [port(1), port(2)] })], ovnPorts: [{ ...ovnPort(2), network: 'newer' }] },
+    ['i1 attachments uncorrected'],
+  ],
+  ['a new instance', { guests: [guest(), guest({ id: 'i2', ports: [], disks: [volumeDisk('v1')] })] }, ['i2 created']],
+  [
+    'a new instance on an LVM volume',
+    { guests: [guest(), guest({ id: 'i2', ports: [], disks: [ISCSI] })] },
+    ['i2 created', 'i2 attachments unsafe'],
+  ],
+  ['a grown volume', { stored: [['v1', 3]] }, ['v1 resized']],
+  ['a deleted and a new volume', { stored: [['v2', 1]] }, ['v1 deleted', 'v2 created']],
+  ['a host that does not answer', { guests: [], unreadGuests: unread }, ['a unknown uncorrected']],
+  [
+    'an instance that may be on that host',
+    { instances: [instance({ host: 'b' })], guests: [], unreadGuests: unread },
+    ['a unknown uncorrected', 'i1 unknown uncorrected'],
+  ],
+  ['unreadable storage that would shrink a volume', { stored: [], unreadVolumes: unread }, ['a unknown unsafe']],
+  ['unreadable LVM', { stored: [], unreadVolumes: unread, store: 'lvm' }, ['a unknown uncorrected']],
+])('finds %s', (_, changed, expected) => {
+  expect(changes(changed)).toEqual(expected);
 });
 
 it('sees no risk on a rebuilt cluster', () => {
-  expect(anythingAtRisk(inventory([], []))).toBe(false);
-  expect(anythingAtRisk(inventory([]))).toBe(true);
+  expect(anythingAtRisk(compared({ guests: [], stored: [] }))).toBe(false);
+  expect(anythingAtRisk(compared({ guests: [] }))).toBe(true);
+  expect(anythingAtRisk(compared({ guests: [], stored: [], unreadGuests: unread }))).toBe(true);
 });
 
 it("keeps an owner's control characters off the terminal", () => {

@@ -1,9 +1,10 @@
 // How the guests and volumes of today differ from a backup's records. Pure.
-import type { Guest, Inventory, Listing, StoredVolume } from './inventory.ts';
-import type { InstanceRecord, Records, VolumeRecord } from './records.ts';
+import type { Comparison, Match } from './comparison.ts';
+import type { Guest, Inventory, Listing, Size } from './inventory.ts';
+import type { InstanceRecord } from './records.ts';
 
 export interface Difference {
-  readonly subject: 'instance' | 'volume' | 'host';
+  readonly subject: 'instance' | 'volume' | 'floating IP' | 'host';
   readonly id: string;
   /** The owner's text. */
   readonly name: string;
@@ -12,38 +13,57 @@ export interface Difference {
     | 'resized'
     | 'started'
     | 'stopped'
+    | 'busy'
     | 'attachments'
     | 'snapshot'
     | 'created'
     | 'deleted'
+    | 'duplicate'
     | 'unknown';
   readonly detail: string;
+  /** The records cannot be corrected, so the restore needs `--accept-differences`. */
+  readonly uncorrected?: true;
   /** No flag overrides it: a second guest could open the disk of a running one, or a volume could be truncated. */
   readonly unsafe?: true;
 }
 
-type Change = Pick<Difference, 'change' | 'detail' | 'unsafe'>;
+type Change = Omit<Difference, 'subject' | 'id' | 'name'>;
 
-/** Values of Nova's `vm_state`. The others, such as `error` and `resized`, allow both. */
-const RUNNING = new Set(['active', 'paused', 'rescued']);
-const NOT_RUNNING = new Set(['stopped', 'suspended', 'shelved', 'soft-delete']);
 /** Statuses in which a volume may never have existed on the storage. */
 const NOT_STORED = new Set(['creating', 'error', 'error_deleting']);
+/** Those that list_volumes.py reads. */
+const BACKENDS = new Set(['rbd', 'nfs', 'lvm']);
 
-export function differencesOf(records: Records, { guests, volumes, storeShrinks }: Inventory): readonly Difference[] {
-  const unread = (what: string, listing: Listing<unknown>): readonly Difference[] =>
+export function differencesOf(comparison: Comparison): readonly Difference[] {
+  const { guests, volumes, matches, missing, backends } = comparison;
+  const unread = (what: string, listing: Listing<unknown>, unsafe: boolean): readonly Difference[] =>
     listing.unread.map(({ host, reason }) => ({
       subject: 'host',
       id: host,
       name: host,
       change: 'unknown',
       detail: `its ${what} cannot be listed: ${reason}`,
+      ...uncorrected(unsafe),
     }));
+  const elsewhere = guests.unread.map(({ host }) => host).join(' or ');
+  const absence: Change =
+    elsewhere === ''
+      ? { change: 'deleted', detail: 'deleted or shelved since the backup' }
+      : { change: 'unknown', detail: `not found; it may be on ${elsewhere}`, uncorrected: true };
+  const instance = (id: string, name: string | null, change: Change): Difference => {
+    return { subject: 'instance', id, name: name ?? '', ...change };
+  };
   return [
-    ...unread('guests', guests),
-    ...unread('volumes', volumes).map((each) => ({ ...each, ...unsafeIf(storeShrinks) })),
-    ...instanceDifferences(records, guests),
-    ...volumeDifferences(records.volumes, volumes),
+    ...unread('guests', guests, false),
+    // Cinder's Ceph and NFS drivers shrink a volume when they are asked for less than it has; LVM's does not.
+    ...unread('volumes', volumes, backends.volumes !== 'lvm'),
+    ...matches.flatMap((match) => changesOf(match).map((each) => instance(match.guest.id, match.guest.name, each))),
+    ...missing.map(({ id, name }) => instance(id, name, absence)),
+    ...volumeDifferences(comparison),
+    ...comparison.floatingIps.map(({ id, address, port, hasPort }): Difference => {
+      const detail = `attached to port ${port}${hasPort ? '' : ', which has no record: it is kept, detached'}`;
+      return { subject: 'floating IP', id, name: address, change: 'attachments', detail };
+    }),
   ];
 }
 
@@ -52,114 +72,111 @@ export function anythingAtRisk({ guests, volumes }: Inventory): boolean {
   return [guests.found, guests.unread, volumes.found, volumes.unread].some(({ length }) => length > 0);
 }
 
-export function describeDifference({ subject, id, name, detail, unsafe }: Difference): string {
+export function describeDifference({ subject, id, name, detail, ...flags }: Difference): string {
   // Quoted: a name may hold control characters.
   const named = name === '' || name === id ? id : `${JSON.stringify(name).replaceAll(/\p{C}/gu, '?')} (${id})`;
   const required = subject === 'host' ? 'must be fixed first' : 'running: must be shut down first';
-  return `${subject} ${named}: ${detail}${unsafe ? ` (${required})` : ''}`;
+  const mark = flags.unsafe ? required : 'cannot be corrected';
+  return `${subject} ${named}: ${detail}${flags.uncorrected ? ` (${mark})` : ''}`;
 }
 
-function instanceDifferences({ instances, volumes }: Records, guests: Listing<Guest>): readonly Difference[] {
-  const known = new Set(instances.map(({ id }) => id));
-  const knownVolumes = new Set(volumes.map(({ id }) => id));
-  const unread = guests.unread.map(({ host }) => host);
-  const changed = instances.flatMap((record) => {
-    const guest = guestOf(record, guests.found);
-    const changes = guest === undefined ? absenceOf(record, unread) : changesOf(record, guest, knownVolumes);
-    return changes.map((change) => ({ id: record.id, name: record.name ?? '', ...change }));
-  });
-  const created = guests.found
-    .filter(({ id }) => !known.has(id))
-    .map((guest) => ({
-      id: guest.id,
-      name: guest.name,
-      change: 'created' as const,
-      detail: `created since the backup, on ${guest.host}`,
-      ...unsafeIf(guest.running && guest.volumes.some((id) => knownVolumes.has(id))),
-    }));
-  return [...changed, ...created].map((each) => ({ subject: 'instance', ...each }));
-}
-
-function absenceOf({ host, state }: InstanceRecord, unread: readonly string[]): readonly Change[] {
-  if (host === null || state === 'error' || unread.includes(host)) return [];
-  if (unread.length > 0) return [{ change: 'unknown', detail: `not found; it may be on ${unread.join(' or ')}` }];
-  return [{ change: 'deleted', detail: 'deleted or shelved since the backup' }];
-}
-
-function changesOf(record: InstanceRecord, guest: Guest, knownVolumes: ReadonlySet<string>): readonly Change[] {
-  const changes: Change[] = [];
-  if (guest.host !== record.host)
-    changes.push({
-      change: 'moved',
-      detail: `moved from ${record.host ?? 'no host'} to ${guest.host}`,
-      ...unsafeIf(guest.running),
+export function changesOf(match: Match): readonly Change[] {
+  const { guest, record, runsOn, rivals, volumes, ports } = match;
+  const problems: Change[] = ports
+    .filter(({ status }) => status === 'lost')
+    .map(({ id }) => ({ change: 'attachments', detail: `port ${id} loses its network`, uncorrected: true }));
+  if (runsOn.length > 1)
+    problems.push({ change: 'duplicate', detail: `runs on ${runsOn.join(' and ')}`, ...uncorrected(true) });
+  if (rivals.length > 0)
+    problems.push({ change: 'duplicate', detail: `has a volume of ${rivals.join(' and ')}`, ...uncorrected(true) });
+  if (match.isResizing) problems.push({ change: 'busy', detail: 'a resize waits for confirmation', uncorrected: true });
+  const attached = volumes
+    .filter(({ isRecorded, connection }) => !isRecorded && (record !== undefined || connection === undefined))
+    .map(({ volume, connection }): Change => {
+      const flags = connection === undefined ? uncorrected(guest.running) : {};
+      return { change: 'attachments', detail: `volume ${volume} was attached`, ...flags };
     });
-  if (sizeOf(guest) !== sizeOf(record))
+  const own: readonly Change[] =
+    record === undefined
+      ? [{ change: 'created', detail: `created since the backup, on ${guest.host}` }]
+      : [...stateChanges(match, record), ...deviceChanges(match)];
+  return [...own, ...attached, ...problems];
+}
+
+export function isResized(guest: Size, record: Size): boolean {
+  return (
+    sizeOf(guest) !== sizeOf(record) || guest.ephemeralGiB !== record.ephemeralGiB || guest.swapMiB !== record.swapMiB
+  );
+}
+
+/** The `vm_state` to record. A guest that has not run since its host booted keeps one in which nova-compute resumes it. */
+export function stateOf(guest: Guest, record: Pick<InstanceRecord, 'state'> | undefined): string {
+  const recorded = record?.state ?? 'stopped';
+  if (guest.state === null) return ['active', 'error', 'soft-delete'].includes(recorded) ? recorded : 'stopped';
+  return !guest.running && ['error', 'soft-delete'].includes(recorded) ? recorded : guest.state;
+}
+
+function stateChanges({ guest, isPlaceable }: Match, record: InstanceRecord): readonly Change[] {
+  const changes: Change[] = [];
+  if (guest.host !== record.host) {
+    const detail = `moved from ${record.host ?? 'no host'} to ${guest.host}`;
+    const newer = { detail: `${detail}, which is newer than the backup`, ...uncorrected(guest.running) };
+    changes.push({ change: 'moved', detail, ...(isPlaceable ? {} : newer) });
+  }
+  if (isResized(guest, record))
     changes.push({ change: 'resized', detail: `resized from ${sizeOf(record)} to ${sizeOf(guest)}` });
-  if (guest.running && NOT_RUNNING.has(record.state))
-    changes.push({ change: 'started', detail: 'started since the backup' });
-  if (!guest.running && RUNNING.has(record.state))
-    changes.push({ change: 'stopped', detail: 'stopped since the backup' });
-  const attached = (noun: string, id: string): Change => ({
-    change: 'attachments',
-    detail: `${noun} ${id} was attached`,
-    ...unsafeIf(guest.running && knownVolumes.has(id)),
-  });
-  const detached = (noun: string, id: string): Change => ({
-    change: 'attachments',
-    detail: `${noun} ${id} was detached`,
+  const state = stateOf(guest, record);
+  if (state !== record.state)
+    changes.push({ change: guest.running ? 'started' : 'stopped', detail: `was ${record.state}, is ${state}` });
+  if (record.task !== null) changes.push({ change: 'busy', detail: `was ${record.task} during the backup` });
+  return changes;
+}
+
+function deviceChanges({ guest, record, volumes, detachedVolumes, ports, detachedPorts }: Match): readonly Change[] {
+  const attachment = (detail: string): Change => ({ change: 'attachments', detail });
+  const portChanges = ports.flatMap(({ id, status, record: port }): readonly Change[] => {
+    if (status === 'lost') return [];
+    if (port?.device !== guest.id || record?.vifs?.some((vif) => vif.id === id) !== true)
+      return [attachment(`port ${id} was attached`)];
+    return status === 'new' ? [attachment(`port ${id} has other addresses`)] : [];
   });
   return [
-    ...changes,
-    ...without(guest.volumes, record.volumes).map((id) => attached('volume', id)),
-    // A rescue leaves the volumes out.
-    ...without(record.state === 'rescued' ? [] : record.volumes, guest.volumes).map((id) => detached('volume', id)),
-    ...staleFiles(record, guest).map(({ volume }): Change => ({
-      change: 'snapshot',
-      detail: `the snapshots of volume ${volume} have changed`,
-    })),
-    ...without(guest.macs, record.macs).map((mac) => attached('port', mac)),
-    ...without(record.macs, guest.macs).map((mac) => detached('port', mac)),
+    ...detachedVolumes.map((id) => attachment(`volume ${id} was detached`)),
+    ...volumes
+      .filter(({ isStale }) => isStale)
+      .map(({ volume }): Change => ({ change: 'snapshot', detail: `the snapshots of volume ${volume} have changed` })),
+    ...detachedPorts.map((id) => attachment(`port ${id} was detached`)),
+    ...portChanges,
   ];
 }
 
-/** A stopped guest on another host may be the definition that an evacuation left behind, so it comes last. */
-export function guestOf(record: InstanceRecord, guests: readonly Guest[]): Guest | undefined {
-  const own = guests.filter(({ id }) => id === record.id);
-  const elsewhere = own.filter(({ host }) => host !== record.host);
-  return elsewhere.find(({ running }) => running) ?? own.find(({ host }) => host === record.host) ?? elsewhere[0];
+function uncorrected(unsafe: boolean): Pick<Difference, 'uncorrected' | 'unsafe'> {
+  return unsafe ? { uncorrected: true, unsafe } : { uncorrected: true };
 }
 
-/** Files of attached NFS volumes, where the record names another one. */
-export function staleFiles(record: InstanceRecord, guest: Guest): Guest['files'] {
-  return guest.files.filter(({ volume, name }) => record.volumes.includes(volume) && !record.files.includes(name));
-}
-
-function unsafeIf(unsafe: boolean): Pick<Difference, 'unsafe'> {
-  return unsafe ? { unsafe } : {};
-}
-
-function sizeOf({ vcpus, memoryMiB, diskGiB }: Guest | InstanceRecord): string {
+function sizeOf({ vcpus, memoryMiB, diskGiB }: Size): string {
   return `${vcpus} vCPU/${memoryMiB} MiB/${diskGiB} GiB`;
 }
 
-function without(all: readonly string[], others: readonly string[]): readonly string[] {
-  return all.filter((each) => !others.includes(each));
-}
-
-function volumeDifferences(records: readonly VolumeRecord[], stored: Listing<StoredVolume>): readonly Difference[] {
+export function volumeDifferences({ records, volumes: stored, matches }: Comparison): readonly Difference[] {
   const sizes = new Map(stored.found.map(({ id, sizeGiB }) => [id, sizeGiB]));
-  const known = new Set(records.map(({ storageId }) => storageId));
-  const changed = records.flatMap(({ id, storageId, name, status, sizeGiB }): Difference[] => {
+  const known = new Set(records.volumes.map(({ storageId }) => storageId));
+  const attached = new Set(
+    matches.flatMap(({ volumes }) => volumes.flatMap((each) => (each.connection ? each.volume : []))),
+  );
+  const changed = records.volumes.flatMap(({ id, storageId, name, backend, status, sizeGiB }): Difference[] => {
     const about = { subject: 'volume', id, name: name ?? '' } as const;
     const size = sizes.get(storageId);
     if (size === sizeGiB) return [];
     if (size !== undefined) return [{ ...about, change: 'resized', detail: `resized from ${sizeGiB} to ${size} GiB` }];
+    if (backend !== null && !BACKENDS.has(backend))
+      return [{ ...about, change: 'unknown', detail: `the backend ${backend} cannot be listed`, uncorrected: true }];
     if (NOT_STORED.has(status) || stored.unread.length > 0) return [];
     return [{ ...about, change: 'deleted', detail: 'deleted or migrated since the backup' }];
   });
+  // An attached one is recorded with its guest.
   const created = stored.found
-    .filter(({ id }) => !known.has(id))
+    .filter(({ id }) => !known.has(id) && !attached.has(id))
     .map(({ id, sizeGiB }): Difference => {
       return { subject: 'volume', id, name: '', change: 'created', detail: `created since the backup, ${sizeGiB} GiB` };
     });

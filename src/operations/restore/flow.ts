@@ -8,6 +8,7 @@ import type { MemberStep } from '../../model/member-group.ts';
 import { HastackError } from '../../model/error.ts';
 import { componentCorrections } from './after-restore.ts';
 import { checkCloud } from './cloud-check.ts';
+import { compareRecordsNow } from './inventory.ts';
 import type { Difference } from './differences.ts';
 import { restoreBackup, restoreSteps } from './restore.ts';
 import type { RestorePart, RestoreStep, Restoring } from './restore.ts';
@@ -171,7 +172,7 @@ async function act({ run, tools, connections, options }: Acting, prepared: Prepa
   const notices = gate === undefined ? [] : own.notices;
   const plan: RestorePlan = {
     ...prepared.plan,
-    differences,
+    differences: differences(),
     notices,
     ...(refusal === undefined ? {} : { refused: true }),
   };
@@ -183,8 +184,9 @@ async function act({ run, tools, connections, options }: Acting, prepared: Prepa
   rememberAttempt(run.state.root, attempt);
   const steps = await restoreBackup(tools, { ...restoring, gate });
   await awaitHealthy(run, connections.sessions, HEALTHY_SECONDS);
+  await compareRecordsNow(tools);
   run.engine.emit({ event: 'run-finished', runId: run.id, ok: true, changed: steps.length, seconds: seconds() });
-  return { state: 'restored', plan, steps, seconds: seconds() };
+  return { state: 'restored', plan: { ...plan, differences: differences() }, steps, seconds: seconds() };
 }
 
 /** What was laid on the hosts is what the operator's state has to say, or the next apply would undo it. */

@@ -1,30 +1,66 @@
-// The guests and volumes that exist now, read from the hypervisors and the storage. Needs no database and no API,
-// since a restore is for the day when they are broken. A host that cannot be read is a part of the result.
+// The guests, volumes and OVN ports that exist now, read from the hypervisors, the storage and OVN. Needs no OpenStack
+// database and no API, since a restore is for the day when they are broken. A host that cannot be read is a part of the result.
 import listVolumes from '#programs/cinder/list_volumes.py';
 import listGuests from '#programs/nova-compute/list_guests.py';
 import type { ClusterContext } from '../../model/component.ts';
 import { volumeStore } from '../../model/volume-store.ts';
 import { sh } from '../../remote/shell.ts';
 import type { BackupTools } from '../backup/tools.ts';
+import { readNorthbound } from './northbound.ts';
+import type { Northbound } from './northbound.ts';
 
-export interface Guest {
-  readonly id: string;
-  readonly name: string;
-  readonly host: string;
-  readonly running: boolean;
+export interface Size {
   readonly vcpus: number;
   readonly memoryMiB: number;
   readonly diskGiB: number;
-  readonly volumes: readonly string[];
-  /** Of its volumes on NFS. */
-  readonly files: readonly { readonly volume: string; readonly name: string; readonly format: string }[];
-  readonly macs: readonly string[];
+  readonly ephemeralGiB: number;
+  readonly swapMiB: number;
+}
+
+export interface Guest extends Size {
+  readonly id: string;
+  /** libvirt's name, which holds the number of Nova's row. */
+  readonly domain: string;
+  readonly name: string;
+  readonly host: string;
+  readonly definedAt: string;
+  readonly running: boolean;
+  /** Nova's `vm_state`. Null if it has not run since its host booted. */
+  readonly state: 'active' | 'paused' | 'rescued' | 'suspended' | 'stopped' | null;
+  /** A resize or cold migration from its host waits for confirmation. */
+  readonly resizing: boolean;
+  readonly project: string;
+  readonly user: string;
+  readonly image: string | null;
+  readonly flavor: string;
+  /** Image properties. */
+  readonly hardware: Readonly<Record<string, string>>;
+  /** The root disk comes first. */
+  readonly disks: readonly Disk[];
+  /** `id` may be only the beginning of the port's id. */
+  readonly ports: readonly { readonly id: string; readonly mac: string; readonly ips: readonly string[] }[];
+}
+
+export interface Disk {
+  readonly device: string;
+  readonly bus: string;
+  readonly type: string;
+  readonly volume: string | null;
+  /** RBD image, file or block device. */
+  readonly source: string;
+  readonly format: string;
+  readonly readOnly: boolean;
+  readonly shared: boolean;
+  readonly encrypted: boolean;
+  /** Monitors and user, with the keys of Cinder's connection info. */
+  readonly ceph: object | null;
 }
 
 export interface StoredVolume {
   /** In its name on the storage. After a volume migration it is not Cinder's id. */
   readonly id: string;
   readonly sizeGiB: number;
+  readonly host: string;
 }
 
 export interface Listing<T> {
@@ -35,23 +71,32 @@ export interface Listing<T> {
 export interface Inventory {
   readonly guests: Listing<Guest>;
   readonly volumes: Listing<StoredVolume>;
-  /** Cinder's Ceph and NFS drivers shrink a volume when they are asked for less than it has; LVM's does not. */
-  readonly storeShrinks: boolean;
+  readonly northbound: Northbound;
 }
 
 const LIST_SECONDS = 600;
 
+export function bootsFromVolume({ disks }: Guest): boolean {
+  return typeof disks[0]?.volume === 'string';
+}
+
 export async function readInventory(tools: BackupTools, ctx: ClusterContext): Promise<Inventory> {
   const hostsOf = (component: string): readonly string[] => ctx.members(component).map(({ name }) => name);
-  const [guests, volumes] = await Promise.all([
+  const [guests, volumes, northbound] = await Promise.all([
     listOn<Guest>(tools, hostsOf('nova-compute'), listGuests),
     listOn<StoredVolume>(tools, hostsOf('cinder'), listVolumes),
+    readNorthbound(tools, [...hostsOf('ovn-central'), ...hostsOf('ovn-mirrored')]),
   ]);
   // Every host sees all volumes of Ceph or NFS, so one answer is enough.
-  const shared = volumeStore(ctx.cluster) !== 'lvm';
-  const complete = shared && volumes.unread.length < hostsOf('cinder').length;
+  const complete = volumeStore(ctx.cluster) !== 'lvm' && volumes.unread.length < hostsOf('cinder').length;
   const found = [...new Map(volumes.found.map((volume) => [volume.id, volume])).values()];
-  return { guests, volumes: { found, unread: complete ? [] : volumes.unread }, storeShrinks: shared };
+  return { guests, volumes: { found, unread: complete ? [] : volumes.unread }, northbound };
+}
+
+/** Runs the hosts' own comparisons, so that `status` is current at once. A host without them is skipped. */
+export async function compareRecordsNow({ sessions, signal }: BackupTools): Promise<void> {
+  const text = 'for each in guests volumes; do systemctl start hastack-compare-$each.service; done';
+  await Promise.allSettled([...sessions.values()].map(async (session) => session.run({ text }, signal)));
 }
 
 async function listOn<T>(tools: BackupTools, hosts: readonly string[], program: string): Promise<Listing<T>> {

@@ -1,92 +1,139 @@
-// The instances and volumes that a backup's databases know, read in a temporary MariaDB beside the running one.
-import { join } from 'node:path';
-import { ask } from '../backup/tools.ts';
-import type { BackupTools } from '../backup/tools.ts';
-import { withScratch } from '../backup/scratch.ts';
-import type { RestorePart, Restoring } from './restore.ts';
+// What the databases of Nova, Neutron and Cinder record of instances, ports and volumes: a backup's, or the running ones.
+import type { Size } from './inventory.ts';
 
-export interface InstanceRecord {
+export interface InstanceRecord extends Size {
   readonly id: string;
   readonly name: string | null;
+  readonly project: string;
+  readonly user: string;
   /** Null while it is shelved, or if it never started. */
   readonly host: string | null;
-  /** Nova's `vm_state`. */
+  /** Nova's `vm_state` and `task_state`. */
   readonly state: string;
-  readonly vcpus: number;
-  readonly memoryMiB: number;
-  readonly diskGiB: number;
-  readonly volumes: readonly string[];
-  /** Names of the files that Nova opens for its volumes on NFS. */
-  readonly files: readonly string[];
-  readonly macs: readonly string[];
+  readonly task: string | null;
+  /** Nova's copy of its ports. */
+  readonly vifs: readonly { readonly id: string; readonly preserve_on_delete?: boolean }[] | null;
+}
+
+/** A volume in Nova's block device mapping. */
+export interface MappingRecord {
+  readonly instance: string;
+  readonly volume: string;
+  /** Null until it is connected. */
+  readonly driver: string | null;
+  /** On NFS, the file that Nova opens. */
+  readonly file: string | null;
 }
 
 export interface VolumeRecord {
   readonly id: string;
   readonly storageId: string;
   readonly name: string | null;
+  readonly project: string;
+  /** Its section in cinder.conf. Null until it is scheduled. */
+  readonly backend: string | null;
   readonly status: string;
   readonly sizeGiB: number;
 }
 
+export interface PortRecord {
+  readonly id: string;
+  readonly network: string;
+  readonly mac: string;
+  readonly device: string;
+  readonly owner: string;
+}
+
+export interface SubnetRecord {
+  readonly id: string;
+  readonly cidr: string;
+  readonly network: string;
+  readonly networkName: string;
+  readonly mtu: number;
+  /** The network's owner, and the projects that it is shared with; `*` is all. */
+  readonly project: string;
+  readonly sharedWith: readonly string[] | null;
+}
+
 export interface Records {
   readonly instances: readonly InstanceRecord[];
+  readonly mappings: readonly MappingRecord[];
+  readonly computeHosts: readonly { readonly host: string }[];
+  /** `fields` are those of Nova's Flavor object. */
+  readonly flavors: readonly { readonly name: string; readonly fields: object }[];
+  readonly volumeServices: readonly { readonly host: string }[];
   readonly volumes: readonly VolumeRecord[];
+  readonly attachments: readonly { readonly instance: string | null; readonly volume: string }[];
+  readonly ports: readonly PortRecord[];
+  readonly addresses: readonly { readonly port: string; readonly subnet: string; readonly ip: string }[];
+  readonly subnets: readonly SubnetRecord[];
+  readonly securityGroups: readonly { readonly id: string }[];
+  readonly floatingIps: readonly { readonly id: string; readonly port: string | null }[];
 }
 
-interface Attached {
-  readonly instance: string;
-  readonly id: string;
-  readonly file?: string | null;
-}
+/** Runs SQL statements and returns their rows. */
+export type Query = (sql: string) => Promise<string>;
 
-/** By table: the fields of one JSON object per row, and which rows. */
-const QUERIES = {
-  'nova.instances': [
-    `'id', uuid, 'name', display_name, 'host', host, 'state', vm_state, 'vcpus', vcpus, 'memoryMiB', memory_mb, 'diskGiB', root_gb`,
-    'deleted = 0',
+/** The fields of one JSON object per row, its table, and the rest of the statement. */
+const QUERIES: Readonly<Record<keyof Records, readonly [string, string, string]>> = {
+  instances: [
+    `'id', uuid, 'name', display_name, 'project', project_id, 'user', user_id, 'host', host, 'state', vm_state, 'task', task_state,
+     'vcpus', vcpus, 'memoryMiB', memory_mb, 'diskGiB', root_gb, 'ephemeralGiB', ephemeral_gb,
+     'swapMiB', (SELECT JSON_EXTRACT(flavor, '$.cur."nova_object.data".swap') FROM nova.instance_extra WHERE instance_uuid = i.uuid LIMIT 1) + 0,
+     'vifs', JSON_EXTRACT((SELECT network_info FROM nova.instance_info_caches WHERE instance_uuid = i.uuid), '$')`,
+    'nova.instances',
+    'i WHERE deleted = 0',
   ],
-  'nova.block_device_mapping': [
-    `'instance', instance_uuid, 'id', volume_id, 'file', JSON_VALUE(connection_info, '$.data.name')`,
-    'deleted = 0 AND volume_id IS NOT NULL',
+  mappings: [
+    `'instance', instance_uuid, 'volume', volume_id, 'driver', JSON_VALUE(connection_info, '$.driver_volume_type'),
+     'file', JSON_VALUE(connection_info, '$.data.name')`,
+    'nova.block_device_mapping',
+    'WHERE deleted = 0 AND volume_id IS NOT NULL',
   ],
-  'neutron.ports': [`'instance', device_id, 'id', mac_address`, `device_owner LIKE 'compute:%'`],
-  'cinder.volumes': [
-    `'id', id, 'storageId', COALESCE(_name_id, id), 'name', display_name, 'status', status, 'sizeGiB', size`,
-    'deleted = 0',
+  computeHosts: [`'host', host`, 'nova.compute_nodes', 'WHERE deleted = 0'],
+  flavors: [
+    `'name', name, 'fields', JSON_OBJECT('id', id, 'flavorid', flavorid, 'extra_specs',
+       JSON_EXTRACT(COALESCE((SELECT JSON_OBJECTAGG(\`key\`, value) FROM nova_api.flavor_extra_specs WHERE flavor_id = f.id), '{}'), '$'))`,
+    'nova_api.flavors',
+    'f',
   ],
-} as const;
+  volumeServices: [`'host', host`, 'cinder.services', `WHERE deleted = 0 AND topic = 'cinder-volume'`],
+  volumes: [
+    `'id', id, 'storageId', COALESCE(_name_id, id), 'name', display_name, 'project', project_id, 'status', status, 'sizeGiB', size,
+     'backend', SUBSTRING_INDEX(SUBSTRING_INDEX(host, '#', 1), '@', -1)`,
+    'cinder.volumes',
+    'WHERE deleted = 0',
+  ],
+  attachments: [
+    `'instance', instance_uuid, 'volume', volume_id`,
+    'cinder.volume_attachment',
+    `WHERE deleted = 0 AND attach_status = 'attached'`,
+  ],
+  ports: [
+    `'id', id, 'network', network_id, 'mac', mac_address, 'device', device_id, 'owner', device_owner`,
+    'neutron.ports',
+    '',
+  ],
+  addresses: [`'port', port_id, 'subnet', subnet_id, 'ip', ip_address`, 'neutron.ipallocations', ''],
+  subnets: [
+    `'id', s.id, 'cidr', cidr, 'network', n.id, 'networkName', n.name, 'mtu', mtu, 'project', n.project_id, 'sharedWith',
+       JSON_EXTRACT((SELECT JSON_ARRAYAGG(target_project) FROM neutron.networkrbacs WHERE object_id = n.id AND action = 'access_as_shared'), '$')`,
+    'neutron.subnets',
+    's JOIN neutron.networks n ON n.id = s.network_id',
+  ],
+  securityGroups: [`'id', id`, 'neutron.securitygroups', ''],
+  floatingIps: [`'id', id, 'port', fixed_port_id`, 'neutron.floatingips', ''],
+};
 
-export async function readRecords(
-  tools: BackupTools,
-  { path, identity }: Pick<Restoring, 'path' | 'identity'>,
-  { part, backup, host }: RestorePart,
-): Promise<Records> {
-  const source = { file: join(path, part.file), identity, part, backup, host };
-  return withScratch(tools, source, async (scratch, target) => {
-    const lines = async (sql: string): Promise<readonly string[]> =>
-      (await ask(tools, host, scratch.query(target, sql))).split('\n').filter((line) => line !== '');
-    // A service may have been added since the backup.
-    const tables = await lines(`SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) FROM information_schema.TABLES`);
-    const rows = async <T>(table: keyof typeof QUERIES): Promise<readonly T[]> => {
-      const [fields, where] = QUERIES[table];
-      if (!tables.includes(table)) return [];
-      return (await lines(`SELECT JSON_OBJECT(${fields}) FROM ${table} WHERE ${where}`)).map(
-        (line) => JSON.parse(line) as T,
-      );
-    };
-    const volumes = await rows<Attached>('nova.block_device_mapping');
-    const ports = await rows<Attached>('neutron.ports');
-    const instances = (await rows<InstanceRecord>('nova.instances')).map((instance) => ({
-      ...instance,
-      volumes: attachedTo(instance.id, volumes).map(({ id }) => id),
-      files: attachedTo(instance.id, volumes).flatMap(({ file }) => file ?? []),
-      macs: attachedTo(instance.id, ports).map(({ id }) => id),
-    }));
-    return { instances, volumes: await rows<VolumeRecord>('cinder.volumes') };
-  });
-}
-
-function attachedTo(instance: string, all: readonly Attached[]): readonly Attached[] {
-  return all.filter((each) => each.instance === instance);
+export async function readRecords(query: Query): Promise<Records> {
+  const lines = async (sql: string): Promise<readonly string[]> =>
+    (await query(sql)).split('\n').filter((line) => line !== '');
+  // A service may have been added since the backup.
+  const tables = await lines(`SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) FROM information_schema.TABLES`);
+  const records: Record<string, readonly unknown[]> = {};
+  for (const [kind, [fields, table, rest]] of Object.entries(QUERIES)) {
+    const rows = tables.includes(table) ? await lines(`SELECT JSON_OBJECT(${fields}) FROM ${table} ${rest}`) : [];
+    records[kind] = rows.map((line): unknown => JSON.parse(line));
+  }
+  return records as unknown as Records;
 }

@@ -46,8 +46,8 @@ export interface Gate {
   readonly decide?: () => Promise<Verdict>;
 }
 
-/** After a refusal the services start again. Corrections are a script, run on the restored part before they start. */
-export type Verdict = { readonly refusal: HastackError } | { readonly corrections: string };
+/** After a refusal the services start again. Corrections are a script per part's name, run on it before they start. */
+export type Verdict = { readonly refusal: HastackError } | { readonly corrections: Readonly<Record<string, string>> };
 
 export interface RestoreStep {
   readonly host: string;
@@ -55,6 +55,8 @@ export interface RestoreStep {
   readonly ok: boolean;
   readonly seconds: number;
 }
+
+const CORRECT_SECONDS = 1800;
 
 /** What will be done, in order; staging and comparing are not in it. */
 export function restoreSteps(restoring: Restoring): readonly MemberStep[] {
@@ -78,8 +80,14 @@ export async function restoreBackup(tools: BackupTools, restoring: Restoring): P
       done.push(await runStep(tools, step, `${marks}/${prefix}-${index}.done`));
     }
   };
+  // One step per host. All of them end before an error is reported.
+  const runTogether = async (prefix: string, steps: readonly MemberStep[]): Promise<void> => {
+    const running = steps.map(async (step, index) => runStep(tools, step, `${directory}/${prefix}-${index}.done`));
+    await Promise.allSettled(running);
+    done.push(...(await Promise.all(running)));
+  };
   for (const each of streams) done.push(await stage(tools, restoring, each));
-  if (quiet) await runAll('stop', stopSteps(units, directory));
+  if (quiet) await runTogether('stop', stopSteps(units, directory));
   await passGate(tools, restoring);
   await runAll('secrets', secretSteps);
   for (const each of streams) {
@@ -89,13 +97,18 @@ export async function restoreBackup(tools: BackupTools, restoring: Restoring): P
     const marks = directoryOf(restoring, stream);
     await runAll(`${each.part.name}-replace`, stream.replace(target), marks);
     done.push(await compare(tools, each, `${marks}/${each.part.name}-compared.done`));
-    if (each === restoring.gate?.part) {
-      const script = { text: sh`[ ! -e ${gateMark(restoring, each)} ] || sh -eu ${gateMark(restoring, each)}` };
-      await runAll('correct', [{ host: each.host, does: 'correct the records', script }], marks);
+    const corrections = correctionsMark(restoring, each);
+    if (await holds(tools, each.host, { text: sh`[ -e ${corrections} ]` })) {
+      const script = { text: sh`sh -eu ${corrections}`, timeout: CORRECT_SECONDS };
+      await runAll(
+        `${each.part.name}-correct`,
+        [{ host: each.host, does: `correct ${each.part.title}`, script }],
+        marks,
+      );
     }
     await runAll(`${each.part.name}-finish`, stream.finish(target), marks);
   }
-  if (quiet) await runAll('start', startSteps(units, directory));
+  if (quiet) await runTogether('start', startSteps(units, directory));
   await restoring.finished();
   await removeMarks(tools, restoring);
   return done;
@@ -105,7 +118,7 @@ export async function restoreBackup(tools: BackupTools, restoring: Restoring): P
 export async function hasPassedGate(tools: BackupTools, restoring: Restoring, part: RestorePart): Promise<boolean> {
   // An attempt of 0.2.0 has no gate mark, only those of its steps.
   const replaced = `${directoryOf(restoring, part.backup.stream)}/${part.part.name}-replace-`;
-  const text = sh`set -- ${replaced}*.done; [ -e "$1" ] || [ -e ${gateMark(restoring, part)} ]`;
+  const text = sh`set -- ${replaced}*.done; [ -e "$1" ] || [ -e ${correctionsMark(restoring, part)} ]`;
   return holds(tools, part.host, { text });
 }
 
@@ -114,10 +127,14 @@ async function passGate(tools: BackupTools, restoring: Restoring): Promise<void>
   if (gate?.decide === undefined) return;
   const verdict = await gate.decide();
   if ('corrections' in verdict) {
-    // The mark holds the corrections, so that a resumed run has them.
-    const mark = gateMark(restoring, gate.part);
-    const text = sh`set -e; mkdir -p ${dirname(mark)}; printf '%s\n' ${verdict.corrections} >${mark}.new; sync ${mark}.new; mv ${mark}.new ${mark}`;
-    await ask(tools, gate.part.host, { text });
+    // The marks hold the corrections, so that a resumed run has them. The gate's own comes last: it means "passed".
+    for (const each of [...restoring.streams.filter((other) => other !== gate.part), gate.part]) {
+      const script = verdict.corrections[each.part.name];
+      if (script === undefined) continue;
+      const mark = correctionsMark(restoring, each);
+      const text = sh`set -e; umask 077; mkdir -p ${dirname(mark)}; printf '%s\n' ${script} >${mark}.new; sync ${mark}.new; mv ${mark}.new ${mark}`;
+      await ask(tools, each.host, { text });
+    }
     return;
   }
   // Marks first: after a kill in between, the next run must stop the services again.
@@ -130,8 +147,8 @@ async function passGate(tools: BackupTools, restoring: Restoring): Promise<void>
   throw verdict.refusal;
 }
 
-function gateMark(restoring: Restoring, { backup }: RestorePart): string {
-  return `${directoryOf(restoring, backup.stream)}/corrections.sh`;
+function correctionsMark(restoring: Restoring, { backup, part }: RestorePart): string {
+  return `${directoryOf(restoring, backup.stream)}/${part.name}-corrections.sh`;
 }
 
 /** `pattern`: only these marks. */

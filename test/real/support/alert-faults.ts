@@ -284,5 +284,5 @@ export const OWN_TESTS = [
   'BackupsNotScheduled',
   'InstanceRunsTwice',
   'GuestWithoutRecord',
-  'VolumeSizeDiffers',
+  'VolumeDiffersFromRecord',
 ];

@@ -33,13 +33,17 @@ export function adminCloudsFile(lab: Lab): string {
   return join(lab.stateDir, 'credentials', 'clouds.yaml');
 }
 
-export function stockClient(lab: Lab, cloudsFile: string = adminCloudsFile(lab)): StockClient {
+export function stockClient(
+  lab: Lab,
+  cloudsFile: string = adminCloudsFile(lab),
+  options: readonly string[] = [],
+): StockClient {
   const hosts = join(lab.stateDir, 'client-hosts');
   const names = lab.cluster.vips.flatMap(({ address, dnsName }) => (dnsName ? [`${address} ${dnsName}\n`] : []));
   writeFileSync(hosts, `127.0.0.1 localhost\n${names.join('')}`);
   const withHosts = ['unshare', '--mount', 'sh', '-ec', 'mount --bind "$0" /etc/hosts; exec "$@"', hosts] as const;
   const python = ['/usr/bin/python3', '-Wignore', join(import.meta.dirname, 'stock-client.py')];
-  const [program, ...words] = inLab(lab.names, [...withHosts, ...python, '--os-cloud', lab.cluster.name]);
+  const [program, ...words] = inLab(lab.names, [...withHosts, ...python, ...options, '--os-cloud', lab.cluster.name]);
   const { PATH, HASTACK_DEPLOYED_BY } = process.env;
   const child = spawn(program, words, {
     env: { PATH, HASTACK_DEPLOYED_BY, LANG: 'C.UTF-8', OS_CLIENT_CONFIG_FILE: cloudsFile },

@@ -6,7 +6,7 @@ import type { Alert, Alerts } from './alert.ts';
 
 export const records: Alerts = ({ cluster }) => [
   ...('nova' in cluster.services ? [RUNS_TWICE, GUEST_WITHOUT_RECORD] : []),
-  ...('cinder' in cluster.services ? [VOLUME_SIZE_DIFFERS] : []),
+  ...('cinder' in cluster.services ? [VOLUME_DIFFERS] : []),
 ];
 
 /** A collector that has stopped keeps reporting guests that have left. Its file is ignored before the alert would fire. */
@@ -28,15 +28,15 @@ const RUNS_TWICE: Alert = {
 const GUEST_WITHOUT_RECORD = mismatch(GUEST_RECORDS, 'id, host', {
   name: 'GuestWithoutRecord',
   summary: `${GUEST_RECORDS.finding} on {{ $labels.host }}: {{ $labels.id }}`,
-  users: 'Its owner cannot manage it, it is not backed up, and its addresses can be handed out again.',
-  firedBy: 'hastack restore --accept-differences, of a backup that is older than an instance',
+  users: 'Its owner cannot manage it, and it is neither backed up nor evacuated.',
+  firedBy: 'hastack restore, of a backup that is older than an instance',
 });
 
 // Every host of Cinder reports the volumes of Ceph or NFS.
-const VOLUME_SIZE_DIFFERS = mismatch(VOLUME_RECORDS, 'id', {
-  name: 'VolumeSizeDiffers',
+const VOLUME_DIFFERS = mismatch(VOLUME_RECORDS, 'id', {
+  name: 'VolumeDiffersFromRecord',
   summary: `${VOLUME_RECORDS.finding}: {{ $labels.id }}`,
-  users: 'Extending the volume can truncate it.',
+  users: 'Without a record, its owner cannot use it. With another size, extending it can truncate it.',
   firedBy: 'lab shell ctl1 -- rbd resize --size 3G, of a volume of 1 GiB',
 });
 

@@ -1,4 +1,4 @@
-"""Prints `ID DESCRIPTION` for each volume of this host's backend whose size differs from Cinder's record. Read-only.
+"""Prints `ID DESCRIPTION` for each volume of this host's backend with no record in Cinder, or another size. Read-only.
 
 Fails if the database or the storage does not answer.
 """
@@ -10,19 +10,24 @@ from list_volumes import GIB, sizes
 SETTLED = """SELECT id, COALESCE(_name_id, id), size FROM cinder.volumes
 WHERE deleted = 0 AND status IN ('available', 'reserved', 'in-use', 'error_extending')
 AND COALESCE(migration_status, 'none') IN ('none', 'success', 'error')"""
+KNOWN = "SELECT COALESCE(_name_id, id) FROM cinder.volumes WHERE deleted = 0"
 
 
-def records() -> set[tuple[str, ...]]:
-    command = ["mariadb", "--batch", "--skip-column-names", "-e", SETTLED]
+def records(query: str) -> set[tuple[str, ...]]:
+    command = ["mariadb", "--batch", "--skip-column-names", "-e", query]
     rows = subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
     return {tuple(row.split()) for row in rows.splitlines()}
 
 
 def main() -> None:
-    before = records()
+    known, before = records(KNOWN), records(SETTLED)
     stored = dict(sizes())
+    # Cinder writes the record before it creates a volume, and deletes the record last.
+    known |= records(KNOWN)
+    for storage_id in sorted(each for each in stored if (each,) not in known):
+        print(storage_id, f"({stored[storage_id] // GIB} GiB, no record)")
     # A record that changed while the storage was read is compared next time.
-    for volume, storage_id, recorded in sorted(before & records()):
+    for volume, storage_id, recorded in sorted(before & records(SETTLED)):
         size = stored.get(storage_id)
         # Less than 1 GiB is an encryption header, or an adopted volume whose size Cinder has rounded up.
         if size is not None and abs(size - int(recorded) * GIB) >= GIB:
