@@ -16,6 +16,8 @@ export interface ScheduledBackups {
   readonly projects: readonly string[];
   /** Instances that are restored and booted after each run. */
   readonly proofs: number;
+  /** The hosts cannot delete, and leave retention to `hastack backups expire`. */
+  readonly appendOnly?: boolean;
 }
 
 export const RETENTION_HELD =
@@ -91,6 +93,17 @@ export interface Restored {
 export interface JobResult {
   readonly errors: readonly string[];
   readonly restored?: readonly Restored[];
+}
+
+export interface Expiry {
+  readonly repository: string;
+  readonly expired: readonly ListedBackup[];
+  /** The number of disk layers that no other backup uses. */
+  readonly layers: number;
+  /** The number of this cloud's backups that stay. */
+  readonly kept: number;
+  /** False in a dry run. */
+  readonly removed: boolean;
 }
 
 export function needsAttention({ error, proofError, backupIsOld, proofIsOld }: BackupSubject): boolean {

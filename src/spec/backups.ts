@@ -28,6 +28,7 @@ export function resolveBackups(
     keep: { hours, last: Math.max(1, last), daily, weekly, monthly },
     projects: take('projects', asked.projects, ['*']),
     proofs: take('proofs', asked.proofs, 3),
+    appendOnly: asked.appendOnly ?? false,
   };
 }
 

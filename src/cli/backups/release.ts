@@ -9,7 +9,7 @@ export const releaseCommand = command<NoFlags, [string]>({
   usage: '[--lab] [SPEC]',
   description: [
     'After `hastack restore`, backups are still taken, but none expires until you run this command.',
-    'It removes nothing itself: the next run applies `backups.keep`.',
+    'It removes nothing itself: the next run, or `hastack backups expire`, applies `backups.keep`.',
   ].join('\n'),
   examples: [{ command: 'hastack backups release', does: 'once you have checked the instances and volumes' }],
   uses: ['lab', 'state'],
@@ -17,7 +17,8 @@ export const releaseCommand = command<NoFlags, [string]>({
   run: async (call, spec) =>
     withBackups(call, spec, async (input, { backupReleaseFlow }) => {
       const result = await backupReleaseFlow(input);
-      const text = result.released ? 'The next run applies retention again.\n' : 'Retention was not on hold.\n';
+      const next = input.cluster.backups?.appendOnly ? '`hastack backups expire`' : 'The next run';
+      const text = result.released ? `${next} applies retention again.\n` : 'Retention was not on hold.\n';
       return { ok: true, json: result, text };
     }),
 });

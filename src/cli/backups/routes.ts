@@ -1,5 +1,6 @@
 // hastack backups: the scheduled backups that the hosts take.
 import { commandMap } from '../help.ts';
+import { expireCommand } from './expire.ts';
 import { proveCommand, runCommand } from './jobs.ts';
 import { listCommand, statusCommand } from './look.ts';
 import { releaseCommand } from './release.ts';
@@ -14,6 +15,7 @@ export const backupsRoutes = commandMap({
       run: runCommand,
       prove: proveCommand,
       restore: restoreCommand,
+      expire: expireCommand,
       release: releaseCommand,
     },
   },

@@ -1,12 +1,14 @@
 // The Python modules, by name.
 import agent from '#programs/backups/programs/agent.py';
 import agents from '#programs/backups/programs/agents.py';
+import appendOnly from '#programs/backups/programs/append_only.py';
 import catalog from '#programs/backups/programs/catalog.py';
 import ceph from '#programs/backups/programs/ceph.py';
 import choice from '#programs/backups/programs/choice.py';
 import cloud from '#programs/backups/programs/cloud.py';
 import controlPlane from '#programs/backups/programs/control_plane.py';
 import disks from '#programs/backups/programs/disks.py';
+import expiry from '#programs/backups/programs/expiry.py';
 import guests from '#programs/backups/programs/guests.py';
 import inventory from '#programs/backups/programs/inventory.py';
 import job from '#programs/backups/programs/job.py';
@@ -16,6 +18,7 @@ import report from '#programs/backups/programs/report.py';
 import repository from '#programs/backups/programs/repository.py';
 import restore from '#programs/backups/programs/restore.py';
 import restoring from '#programs/backups/programs/restoring.py';
+import retention from '#programs/backups/programs/retention.py';
 import scheduler from '#programs/backups/programs/scheduler.py';
 import settings from '#programs/backups/programs/settings.py';
 import surroundings from '#programs/backups/programs/surroundings.py';
@@ -26,10 +29,12 @@ export const AGENT_MODULES = { agent, ceph, disks, guests, settings };
 /** Beside those of the agent. */
 export const SCHEDULER_MODULES = {
   agents,
+  append_only: appendOnly,
   catalog,
   choice,
   cloud,
   control_plane: controlPlane,
+  expiry,
   inventory,
   job,
   proof,
@@ -38,6 +43,7 @@ export const SCHEDULER_MODULES = {
   repository,
   restore,
   restoring,
+  retention,
   scheduler,
   surroundings,
   take,

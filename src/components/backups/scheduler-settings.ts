@@ -52,6 +52,7 @@ function settings(ctx: HostContext, backups: ScheduledBackups): object {
     keep,
     projects,
     proofs,
+    append_only: backups.appendOnly ?? false,
     addresses: Object.fromEntries(
       ctx.members('backup-agent').map(({ name }) => [name, ctx.addressOf(name, 'internal')]),
     ),

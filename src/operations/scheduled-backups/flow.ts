@@ -31,6 +31,11 @@ export async function backupReleaseFlow(input: RunInput): Promise<{ readonly rel
   return onScheduler(input, async (session) => ask(input, session, 'release'));
 }
 
+/** Fails while nothing may expire. `protected`: ids of backups that stay whatever their age. */
+export async function backupRetentionFlow(input: RunInput): Promise<Record<'clouds' | 'protected', readonly string[]>> {
+  return onScheduler(input, async (session) => ask(input, session, 'retention'));
+}
+
 export async function backupJobFlow(input: RunInput, { command, request, say }: BackupJob): Promise<JobResult> {
   const unit = `${NAME}-${command}-${Buffer.from(input.random(4)).toString('hex')}`;
   const log = `/var/lib/${NAME}/${unit}.log`;
@@ -65,7 +70,7 @@ async function ask<T>({ signal }: RunInput, session: Session, command: string): 
   return answerOf(result.stdout.trim().split('\n').at(-1), `${session.host}: ${lastWords(result)}`) as T;
 }
 
-function answerOf(line: string | undefined, otherwise: string): unknown {
+export function answerOf(line: string | undefined, otherwise: string): unknown {
   if (line?.startsWith('{') !== true) throw refused(otherwise);
   const answer = JSON.parse(line) as { readonly error?: string; readonly busy?: boolean };
   if (answer.error === undefined) return answer;

@@ -25,7 +25,13 @@ export default specRule({
   check: ({ cluster }) => {
     const { backups } = cluster;
     if (backups === undefined) return [];
-    return [...password(backups), ...files(backups), ...inside(backups, cluster), ...keystone(cluster)];
+    return [
+      ...password(backups),
+      ...files(backups),
+      ...appendOnly(backups),
+      ...inside(backups, cluster),
+      ...keystone(cluster),
+    ];
   },
 });
 
@@ -58,6 +64,18 @@ function files({ repository, files: given }: ScheduledBackups): readonly Hit[] {
       impact: 'It would be ignored.',
       remediation: 'Remove it.',
     })),
+  ];
+}
+
+function appendOnly(backups: ScheduledBackups): readonly Hit[] {
+  if (backups.appendOnly !== true || backups.repository.startsWith('rest:')) return [];
+  return [
+    {
+      path: ['backups', 'appendOnly'],
+      message: 'Only a REST server can be append-only.',
+      impact: 'The hosts could still delete all backups.',
+      remediation: 'Use rest-server with --append-only, or remove backups.appendOnly.',
+    },
   ];
 }
 

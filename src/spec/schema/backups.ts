@@ -40,6 +40,11 @@ export const backups = z
     ca: file("PEM file with the CA of the server's certificate, unless that is a public one.", 'ca.pem').optional(),
     identity: file('For SFTP: the private SSH key, without a passphrase.', 'backups_ed25519').optional(),
     knownHosts: file("For SFTP: the server's host keys, as from ssh-keyscan.", 'backups.known_hosts').optional(),
+    appendOnly: z
+      .boolean()
+      .optional()
+      .describe('The REST server refuses deletions. The hosts then leave retention to `hastack backups expire`.')
+      .meta({ title: 'true or false', examples: [true] }),
     times: z
       .array(
         z

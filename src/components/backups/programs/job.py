@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from append_only import require_append_only
 from catalog import Catalog
 from ceph import Ceph
 from cloud import Cloud
@@ -15,6 +16,7 @@ from proof import prove
 from records import Records
 from repository import LOCKED, Repository, RepositoryFailure
 from restore import clean_up
+from retention import hold_of, protected
 from settings import Failure, Json, Settings, iso, log
 from take import Taker
 
@@ -62,8 +64,12 @@ class Job:
         if self.is_open:
             if inventory:
                 self.sweep(inventory.images)
-            with self.noting("retention"):
-                postponed = self.expire()
+            if self.settings.append_only:
+                with self.noting("backups.appendOnly"):
+                    require_append_only(self.settings)
+            else:
+                with self.noting("retention"):
+                    postponed = self.expire()
         return self.finish(last, postponed)
 
     def finish(self, last: Json, postponed: str | None) -> list[str]:
@@ -216,18 +222,19 @@ class Job:
 
     def expire(self) -> str | None:
         """Returns why it has to be tried again."""
-        if self.records.get("hold"):
-            log("retention is on hold until `hastack backups release`")
+        if hold := hold_of(self.records):
+            log(hold)
             return None
         if self.records.holder("restore"):
             return postpone("a restore is reading")
-        proven = {record.get("provenBackup", "") for record in self.records.under("subject").values()}
         try:
             # The layers of a manifest that cannot be read just now would look unused.
             catalog = Catalog(self.repository, complete=True)
             # Locks may have become stale since the run began.
             self.repository.restic("unlock")
-            log(f"retention removed {catalog.expire(self.records.cloud_ids(), self.settings.keep, proven)} backups")
+            gone, unused = catalog.expired(self.records.cloud_ids(), self.settings.keep, protected(self.records))
+            catalog.remove(gone, unused)
+            log(f"retention removed {len(gone)} backups")
         except RepositoryFailure as failure:
             if failure.code != LOCKED:
                 raise

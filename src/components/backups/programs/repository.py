@@ -44,7 +44,7 @@ class RepositoryFailure(Failure):
 
 class Repository:
     def __init__(self, settings: Settings) -> None:
-        self.settings = settings
+        self.settings, self.location = settings, settings.repository
         self.environment = {"PATH": os.environ["PATH"], "RESTIC_REPOSITORY": settings.repository,
                             "RESTIC_CACHE_DIR": f"{settings.work}/cache", "TZ": "UTC",
                             **json.loads(settings.credentials)}
@@ -52,7 +52,7 @@ class Repository:
 
     def open(self, may_create: bool = False) -> None:
         """`may_create` only the first time: a repository that has vanished must not be replaced silently."""
-        location = self.settings.repository
+        location = self.location
         if location.startswith("/") and not is_mounted(Path(location)):
             raise RepositoryFailure(f"{location} is on this host's own system disk: mount the storage there")
         try:
@@ -174,7 +174,7 @@ class Repository:
                 return
             text, now = errors.read_text(errors="replace"), time.monotonic()
             if gave_up := GAVE_UP.search(text):
-                raise RepositoryFailure(f"the repository {self.settings.repository} is not usable: {gave_up[1]}")
+                raise RepositoryFailure(f"the repository {self.location} is not usable: {gave_up[1]}")
             said = last_line(text)
             # restic retries this as if it could pass, although `init` creates the bucket.
             if "The specified bucket does not exist" in said:
@@ -184,13 +184,13 @@ class Repository:
             limit = min(patience, SHORT_PATIENCE) if NO_OUTAGE.search(said) else patience
             if now - well > limit or now - started > seconds:
                 reason = said.split(", retrying after ")[-1].split(": ", 1)[-1] if well != now else "no answer"
-                raise RepositoryFailure(f"the repository {self.settings.repository} is not usable: {reason}")
+                raise RepositoryFailure(f"the repository {self.location} is not usable: {reason}")
             if watch:
                 watch()
 
     def failure(self, code: int, errors: str) -> Failure:
         lines = [message_of(line) for line in errors.splitlines() if line.strip()]
-        location = self.settings.repository
+        location = self.location
         if code == WRONG_KEY:
             return RepositoryFailure(f"the file of backups.key does not hold the key of {location}", code)
         if code == MISSING:

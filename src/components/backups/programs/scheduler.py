@@ -4,7 +4,7 @@ setup     creates the tables
 tick      writes the metrics, and starts the unit that runs `due` if there is work
 due       does what the schedule asks for, unless another host does
 health    prints one line, and fails if something needs attention
-status, list, run, prove, restore, release     print their result, or {"error"}, as JSON on the last line
+status, list, run, prove, restore, release, retention     print their result, or {"error"}, as JSON on the last line
 """
 import json
 import os
@@ -22,6 +22,7 @@ from records import Busy, Records
 from repository import Repository
 from restore import clean_up
 from restoring import restore
+from retention import hold_of, protected
 from settings import Failure, Json, Settings, log, read_settings, run
 
 DAY = 86400
@@ -109,9 +110,21 @@ def release(settings: Settings, _: Json) -> Json:
     return {"released": was_held}
 
 
+def retention(settings: Settings, _: Json) -> Json:
+    """For `hastack backups expire`. A run has layers without a manifest, and a restore may read an old backup."""
+    records = Records(settings)
+    if hold := hold_of(records):
+        raise Failure(hold)
+    for lane in (LANE, "restore"):
+        if holder := records.holder(lane):
+            raise Busy(f"{holder.split(' ')[0]} is running a {lane}")
+    return {"clouds": records.cloud_ids(), "protected": sorted(protected(records))}
+
+
 REQUESTS: dict[str, Callable[[Settings, Json], Json]] = {
     "status": lambda settings, _: report.status(settings, Records(settings, patience=0)),
     "list": list_backups, "run": run_now, "prove": prove, "restore": restore, "release": release,
+    "retention": retention,
 }
 
 

@@ -62,6 +62,7 @@ class Settings(NamedTuple):
     login: Json
     endpoints: dict[str, str]
     ca: str
+    append_only: bool = False
 
 
 def read_host_settings(directory: Path) -> HostSettings:
