@@ -17,7 +17,9 @@ export interface ScheduledBackups {
   /** Instances that are restored and booted after each run. */
   readonly proofs: number;
   /** The hosts cannot delete, and leave retention to `hastack backups expire`. */
-  readonly appendOnly?: boolean;
+  readonly appendOnly: boolean;
+  /** Days in which the daily checks read all data; 0 for none. */
+  readonly checkDays: number;
 }
 
 export const RETENTION_HELD =
@@ -54,6 +56,8 @@ export interface BackupStatus {
   readonly repository: string;
   readonly running: boolean;
   readonly lastRun: string | null;
+  /** When `restic check` last ended. Damage is among `errors`. Absent from hosts that run 0.2.0. */
+  readonly lastCheck?: string | null;
   /** When a restore of the control plane put retention on hold. Absent from hosts that run 0.2.0. */
   readonly retentionHeldSince?: string | null;
   /** Why the last run postponed retention. */

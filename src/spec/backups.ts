@@ -29,6 +29,7 @@ export function resolveBackups(
     projects: take('projects', asked.projects, ['*']),
     proofs: take('proofs', asked.proofs, 3),
     appendOnly: asked.appendOnly ?? false,
+    checkDays: take('checkDays', asked.checkDays, 30),
   };
 }
 
@@ -36,5 +37,6 @@ const WHY: Readonly<Record<string, string>> = {
   keep: 'half a year, more densely for the recent past',
   times: 'once a night, in UTC',
   projects: 'all projects',
+  checkDays: 'all data is read once a month',
   proofs: 'a hundred instances in about a month',
 };

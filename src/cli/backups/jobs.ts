@@ -1,8 +1,8 @@
-// hastack backups run, hastack backups prove, and what all commands of the group share.
+// hastack backups run, prove and check, and what all commands of the group share.
 import type * as flows from '../../operations/scheduled-backups/flow.ts';
 import type { RunInput } from '../../run/run.ts';
 import type * as texts from '../../render/backups.ts';
-import { command } from '../command.ts';
+import { command, toggle } from '../command.ts';
 import type { Call, NoFlags } from '../command.ts';
 import { word } from '../guest-image.ts';
 import { prepareRun } from '../run-input.ts';
@@ -12,7 +12,7 @@ export const runCommand = command<NoFlags, [string]>({
   brief: 'Back up everything now',
   usage: '[--lab] [SPEC]',
   description: [
-    'Does what a scheduled run does, including retention, but no restore tests. Guests are frozen or paused for a moment.',
+    'Does what a scheduled run does, including retention, but no restore tests or check. Guests are frozen or paused for a moment.',
     'Exits 1 when anything failed, and 5 while another run is under way.',
   ].join('\n'),
   examples: [{ command: 'hastack backups run', does: 'after the first apply, or before a risky change' }],
@@ -33,6 +33,21 @@ export const proveCommand = command<{ readonly instance?: string }, [string]>({
   flags: { instance: word('NAME', 'Its name or id; the one that has waited longest unless given') },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: async (call, spec) => runJob(call, spec, { command: 'prove', request: { instance: call.flags.instance } }),
+});
+
+export const checkCommand = command<{ readonly all?: boolean }, [string]>({
+  brief: 'Check the repository for damage',
+  usage: '[--all] [--lab] [SPEC]',
+  description: [
+    "Checks the repository's structure and reads the next part of its data, as a scheduled run does once a day.",
+    'After damage was found, it reads that part again; when it passes, the error ends and retention resumes.',
+    'Exits 1 when the repository is damaged, and 5 while a run is under way.',
+  ].join('\n'),
+  examples: [{ command: 'hastack backups check --all', does: 'after a repair; no backup starts meanwhile' }],
+  uses: ['lab', 'state'],
+  flags: { all: toggle('Read all data') },
+  positional: { kind: 'tuple', parameters: [specArgument] },
+  run: async (call, spec) => runJob(call, spec, { command: 'check', request: { all: call.flags.all } }),
 });
 
 export async function runJob(call: Call<object>, spec: string, job: Omit<flows.BackupJob, 'say'>): Promise<number> {

@@ -1,7 +1,7 @@
 // hastack backups: the scheduled backups that the hosts take.
 import { commandMap } from '../help.ts';
 import { expireCommand } from './expire.ts';
-import { proveCommand, runCommand } from './jobs.ts';
+import { checkCommand, proveCommand, runCommand } from './jobs.ts';
 import { listCommand, statusCommand } from './look.ts';
 import { releaseCommand } from './release.ts';
 import { restoreCommand } from './restore.ts';
@@ -14,6 +14,7 @@ export const backupsRoutes = commandMap({
       list: listCommand,
       run: runCommand,
       prove: proveCommand,
+      check: checkCommand,
       restore: restoreCommand,
       expire: expireCommand,
       release: releaseCommand,

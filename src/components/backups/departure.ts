@@ -7,7 +7,7 @@ import { DONE, asking } from '../shared/departure.ts';
 import { NAME } from './layout.ts';
 
 /** The timer's, and those of operations/scheduled-backups/flow.ts. */
-const JOBS = [NAME, ...['tick', 'run-*', 'prove-*', 'restore-*'].map((name) => `${NAME}-${name}`)];
+const JOBS = [NAME, ...['tick', 'run-*', 'prove-*', 'check-*', 'restore-*'].map((name) => `${NAME}-${name}`)];
 
 export function schedulerDeparture(_ctx: unknown, leaving: Leaving): Departure {
   return waitFor(leaving, { services: JOBS, does: 'wait for the backups and restores that it runs' });

@@ -4,6 +4,7 @@ import agents from '#programs/backups/programs/agents.py';
 import appendOnly from '#programs/backups/programs/append_only.py';
 import catalog from '#programs/backups/programs/catalog.py';
 import ceph from '#programs/backups/programs/ceph.py';
+import check from '#programs/backups/programs/check.py';
 import choice from '#programs/backups/programs/choice.py';
 import cloud from '#programs/backups/programs/cloud.py';
 import controlPlane from '#programs/backups/programs/control_plane.py';
@@ -31,6 +32,7 @@ export const SCHEDULER_MODULES = {
   agents,
   append_only: appendOnly,
   catalog,
+  check,
   choice,
   cloud,
   control_plane: controlPlane,

@@ -52,7 +52,8 @@ function settings(ctx: HostContext, backups: ScheduledBackups): object {
     keep,
     projects,
     proofs,
-    append_only: backups.appendOnly ?? false,
+    append_only: backups.appendOnly,
+    check_days: backups.checkDays,
     addresses: Object.fromEntries(
       ctx.members('backup-agent').map(({ name }) => [name, ctx.addressOf(name, 'internal')]),
     ),

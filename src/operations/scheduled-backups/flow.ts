@@ -10,7 +10,7 @@ import { sh } from '../../remote/shell.ts';
 import type { Session } from '../../remote/transport.ts';
 
 export interface BackupJob {
-  readonly command: 'run' | 'prove' | 'restore';
+  readonly command: 'run' | 'prove' | 'check' | 'restore';
   readonly request: object;
   /** Gets each line of progress. */
   readonly say: (line: string) => void;

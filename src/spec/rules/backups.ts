@@ -68,7 +68,7 @@ function files({ repository, files: given }: ScheduledBackups): readonly Hit[] {
 }
 
 function appendOnly(backups: ScheduledBackups): readonly Hit[] {
-  if (backups.appendOnly !== true || backups.repository.startsWith('rest:')) return [];
+  if (!backups.appendOnly || backups.repository.startsWith('rest:')) return [];
   return [
     {
       path: ['backups', 'appendOnly'],

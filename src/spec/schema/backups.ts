@@ -76,6 +76,14 @@ export const backups = z
         'Names, ids or patterns with *; all projects unless given. With [] only the control plane is backed up.',
       )
       .meta({ title: 'a list of projects', examples: ["[finance, 'web-*']"] }),
+    // restic divides the packs into at most 256 parts.
+    checkDays: z
+      .int()
+      .min(0)
+      .max(256)
+      .optional()
+      .describe('Days in which the daily `restic check` reads all data once; 30 unless given. 0 turns it off.')
+      .meta({ title: 'a whole number from 0 to 256', examples: [90] }),
     proofs: number(1)
       .optional()
       .describe('Instances that are restored and booted after each run, in turn; 3 unless given.'),

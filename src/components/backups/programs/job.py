@@ -1,4 +1,4 @@
-"""One run: control plane, instances and volumes, proofs, retention. It records each outcome as it goes."""
+"""One run: control plane, instances and volumes, proofs, check, retention. It records each outcome as it goes."""
 import subprocess
 import time
 import traceback
@@ -9,6 +9,7 @@ from pathlib import Path
 from append_only import require_append_only
 from catalog import Catalog
 from ceph import Ceph
+from check import check
 from cloud import Cloud
 from control_plane import take_control_plane
 from inventory import Inventory, Subject, take_inventory
@@ -41,7 +42,7 @@ class Job:
         self.errors: list[str] = []
         self.failed: list[str] = []
 
-    def run(self, proofs: int) -> list[str]:
+    def run(self, proofs: int, checks: bool = False) -> list[str]:
         """Returns all errors."""
         last = self.records.get("run")
         # If this process dies, another host goes on.
@@ -64,6 +65,9 @@ class Job:
         if self.is_open:
             if inventory:
                 self.sweep(inventory.images)
+            if checks and not self.had_outage:
+                with self.noting("check"):
+                    check(self.repository, self.records)
             if self.settings.append_only:
                 with self.noting("backups.appendOnly"):
                     require_append_only(self.settings)

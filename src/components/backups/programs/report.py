@@ -3,6 +3,7 @@ import time
 from pathlib import Path
 
 from catalog import Entry
+from check import damage_of
 from choice import volumes_of
 from records import Records
 from settings import Json, Settings, iso
@@ -16,9 +17,9 @@ OLD_PROOF = 35 * 86400
 def status(settings: Settings, records: Records) -> Json:
     since, run, now = records.get("cloud")["since"], records.get("run"), time.time()
     known: dict[str, Json] = {"control-plane": {}, **records.under("subject")}
-    hold = records.get("hold")
+    hold, checked = records.get("hold"), records.get("check").get("at")
     is_running = bool(records.holder("backup"))
-    errors = list(run.get("errors", []))
+    errors = damage_of(records) + run.get("errors", [])
     if run and not run["finished"] and not is_running:
         errors.append(f"the run on {run['host']} was interrupted")
 
@@ -37,7 +38,7 @@ def status(settings: Settings, records: Records) -> Json:
     subjects = sorted((subject(*each) for each in known.items()),
                       key=lambda each: (each["project"] or "", each["name"]))
     return {"repository": settings.repository, "running": is_running, "errors": errors, "subjects": subjects,
-            "lastRun": run.get("finished") and iso(run["finished"]) or None,
+            "lastRun": run.get("finished") and iso(run["finished"]) or None, "lastCheck": checked and iso(checked),
             "retentionHeldSince": iso(hold["since"]) if hold else None, "retentionPostponed": run.get("postponed")}
 
 

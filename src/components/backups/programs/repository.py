@@ -8,7 +8,7 @@ import socket
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import IO, Any
@@ -33,9 +33,10 @@ Watch = Callable[[], None]
 class RepositoryFailure(Failure):
     """No other backup would succeed either."""
 
-    def __init__(self, message: str, code: int = 1) -> None:
+    def __init__(self, message: str, code: int = 1, said: Sequence[str] = ()) -> None:
+        """`said`: the lines of restic's standard error."""
         super().__init__(message)
-        self.code = code
+        self.code, self.said = code, said
 
     @property
     def is_outage(self) -> bool:
@@ -205,7 +206,8 @@ class Repository:
         if "sftp session" in fatal:
             # restic only knows that ssh has ended.
             fatal = next((line.split(": ", 1)[1] for line in lines[::-1] if line.startswith("subprocess ssh: ")), fatal)
-        return RepositoryFailure(f"the repository {location} is not usable: {fatal.removeprefix('Fatal: ')}", code)
+        return RepositoryFailure(f"the repository {location} is not usable: {fatal.removeprefix('Fatal: ')}", code,
+                                 lines)
 
 
 def lock_name(work: str) -> str:

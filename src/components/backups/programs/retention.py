@@ -13,6 +13,8 @@ SUNDAY = 6
 
 def hold_of(records: Records) -> str:
     """Why nothing may expire; empty if it may."""
+    if records.get("check").get("damage"):
+        return "the repository is damaged, so retention is on hold until `hastack backups check` passes"
     return "retention is on hold until `hastack backups release`" if records.get("hold") else ""
 
 

@@ -4,7 +4,7 @@ setup     creates the tables
 tick      writes the metrics, and starts the unit that runs `due` if there is work
 due       does what the schedule asks for, unless another host does
 health    prints one line, and fails if something needs attention
-status, list, run, prove, restore, release, retention     print their result, or {"error"}, as JSON on the last line
+status, list, run, prove, check, restore, release, retention     print their result, or {"error"}, as JSON on the last line
 """
 import json
 import os
@@ -16,6 +16,7 @@ from pathlib import Path
 
 import report
 from catalog import Catalog
+from check import check, check_is_due, damage_of
 from cloud import Cloud
 from job import EXPECTED, LANE, Job
 from records import Busy, Records
@@ -74,7 +75,7 @@ def due(settings: Settings) -> None:
         if is_due(settings, records):
             last = records.get("run")
             since = max(last_slot(settings.times, time.time()), last.get("since", 0))
-            Job(settings, records, since).run(settings.proofs)
+            Job(settings, records, since).run(settings.proofs, check_is_due(settings, records))
 
 
 def run_now(settings: Settings, _: Json) -> Json:
@@ -95,6 +96,14 @@ def prove(settings: Settings, request: Json) -> Json:
         if not chosen:
             raise Failure(f"{f'the instance {wanted} has no' if wanted else 'no instance has a'} backup of this cloud")
         return {"errors": job.prove(chosen)}
+
+
+def check_now(settings: Settings, request: Json) -> Json:
+    records, repository = Records(settings), Repository(settings)
+    with records.lease(LANE):
+        repository.open()
+        check(repository, records, everything=bool(request.get("all")))
+        return {"errors": damage_of(records)}
 
 
 def list_backups(settings: Settings, _: Json) -> Json:
@@ -124,7 +133,7 @@ def retention(settings: Settings, _: Json) -> Json:
 REQUESTS: dict[str, Callable[[Settings, Json], Json]] = {
     "status": lambda settings, _: report.status(settings, Records(settings, patience=0)),
     "list": list_backups, "run": run_now, "prove": prove, "restore": restore, "release": release,
-    "retention": retention,
+    "retention": retention, "check": check_now,
 }
 
 

@@ -63,6 +63,8 @@ class Settings(NamedTuple):
     endpoints: dict[str, str]
     ca: str
     append_only: bool = False
+    check_days: int = 0
+    """Days in which checks read all data; 0 for no scheduled check."""
 
 
 def read_host_settings(directory: Path) -> HostSettings:
