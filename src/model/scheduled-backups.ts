@@ -14,12 +14,16 @@ export interface ScheduledBackups {
   readonly keep: Readonly<Record<string, number>>;
   /** Names, ids or patterns. */
   readonly projects: readonly string[];
-  /** Instances that are restored and booted after each run. */
-  readonly proofs: number;
+  /** Instances that are restored and booted after each run; `auto`: each one in four weeks. */
+  readonly proofs: number | 'auto';
   /** The hosts cannot delete, and leave retention to `hastack backups expire`. */
   readonly appendOnly: boolean;
   /** Days in which the daily checks read all data; 0 for none. */
   readonly checkDays: number;
+  /** Compute hosts that are read at a time. */
+  readonly parallel: number;
+  /** Mbit/s to and from the repository. */
+  readonly bandwidth?: number | undefined;
 }
 
 export const RETENTION_HELD =

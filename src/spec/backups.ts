@@ -27,9 +27,11 @@ export function resolveBackups(
     times: take('times', asked.times, ['02:00']),
     keep: { hours, last: Math.max(1, last), daily, weekly, monthly },
     projects: take('projects', asked.projects, ['*']),
-    proofs: take('proofs', asked.proofs, 3),
+    proofs: take<number | 'auto'>('proofs', asked.proofs, 'auto'),
     appendOnly: asked.appendOnly ?? false,
     checkDays: take('checkDays', asked.checkDays, 30),
+    parallel: take('parallel', asked.parallel, 4),
+    bandwidth: asked.bandwidth,
   };
 }
 
@@ -38,5 +40,6 @@ const WHY: Readonly<Record<string, string>> = {
   times: 'once a night, in UTC',
   projects: 'all projects',
   checkDays: 'all data is read once a month',
-  proofs: 'a hundred instances in about a month',
+  proofs: 'every instance in four weeks, and at least three in each run',
+  parallel: 'each one is a restic process on one control host',
 };

@@ -13,6 +13,7 @@ import expiry from '#programs/backups/programs/expiry.py';
 import guests from '#programs/backups/programs/guests.py';
 import inventory from '#programs/backups/programs/inventory.py';
 import job from '#programs/backups/programs/job.py';
+import parallel from '#programs/backups/programs/parallel.py';
 import proof from '#programs/backups/programs/proof.py';
 import records from '#programs/backups/programs/records.py';
 import report from '#programs/backups/programs/report.py';
@@ -20,12 +21,13 @@ import repository from '#programs/backups/programs/repository.py';
 import restore from '#programs/backups/programs/restore.py';
 import restoring from '#programs/backups/programs/restoring.py';
 import retention from '#programs/backups/programs/retention.py';
+import room from '#programs/backups/programs/room.py';
 import scheduler from '#programs/backups/programs/scheduler.py';
 import settings from '#programs/backups/programs/settings.py';
 import surroundings from '#programs/backups/programs/surroundings.py';
 import take from '#programs/backups/programs/take.py';
 
-export const AGENT_MODULES = { agent, ceph, disks, guests, settings };
+export const AGENT_MODULES = { agent, ceph, disks, guests, room, settings };
 
 /** Beside those of the agent. */
 export const SCHEDULER_MODULES = {
@@ -39,6 +41,7 @@ export const SCHEDULER_MODULES = {
   expiry,
   inventory,
   job,
+  parallel,
   proof,
   records,
   report,

@@ -51,9 +51,11 @@ function settings(ctx: HostContext, backups: ScheduledBackups): object {
     times: times.map((time) => Number(time.slice(0, 2)) * 3600 + Number(time.slice(3)) * 60),
     keep,
     projects,
-    proofs,
+    proofs: proofs === 'auto' ? null : proofs,
     append_only: backups.appendOnly,
     check_days: backups.checkDays,
+    parallel: backups.parallel,
+    bandwidth: backups.bandwidth ?? 0,
     addresses: Object.fromEntries(
       ctx.members('backup-agent').map(({ name }) => [name, ctx.addressOf(name, 'internal')]),
     ),

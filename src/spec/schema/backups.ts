@@ -84,9 +84,23 @@ export const backups = z
       .optional()
       .describe('Days in which the daily `restic check` reads all data once; 30 unless given. 0 turns it off.')
       .meta({ title: 'a whole number from 0 to 256', examples: [90] }),
-    proofs: number(1)
+    proofs: z
+      .union([number(1), z.literal('auto')])
       .optional()
-      .describe('Instances that are restored and booted after each run, in turn; 3 unless given.'),
+      .describe(
+        'Instances that are restored and booted after each run, in turn; auto unless given: each one in four weeks, and at least 3.',
+      )
+      .meta({ title: 'a whole number from 0, or auto', examples: [1] }),
+    parallel: z
+      .int()
+      .min(1)
+      .max(64)
+      .optional()
+      .describe('Compute hosts that are backed up at a time, one instance on each; 4 unless given.')
+      .meta({ title: 'a whole number from 1 to 64', examples: [8] }),
+    bandwidth: value.speed
+      .optional()
+      .describe('Limit for the traffic of backups, proofs and checks with the repository; none unless given.'),
   })
   .describe('Scheduled backups of instances, volumes and the control plane, which the hosts run.')
   .meta({

@@ -1,4 +1,5 @@
 """One run: control plane, instances and volumes, proofs, check, retention. It records each outcome as it goes."""
+import math
 import subprocess
 import time
 import traceback
@@ -13,7 +14,8 @@ from check import check
 from cloud import Cloud
 from control_plane import take_control_plane
 from inventory import Inventory, Subject, take_inventory
-from proof import prove
+from parallel import in_parallel, sources
+from proof import NoRoom, prove
 from records import Records
 from repository import LOCKED, Repository, RepositoryFailure
 from restore import clean_up
@@ -28,6 +30,8 @@ RETRY_SECONDS = 3600
 OUTAGE_RETRY_SECONDS, OUTAGE_RETRIES = 180, 3
 # Retention that was postponed for longer is an error: the repository fills up.
 POSTPONED_SECONDS = 36 * 3600
+# Unless the spec gives a number, every instance has its proof in four weeks; report.py complains after five.
+PROOF_DAYS, LEAST_PROOFS = 28, 3
 EXPECTED = (Failure, OSError, subprocess.TimeoutExpired)
 
 
@@ -37,12 +41,13 @@ class Job:
     def __init__(self, settings: Settings, records: Records, since: float) -> None:
         self.settings, self.records, self.since = settings, records, since
         self.repository, self.cloud = Repository(settings), Cloud(settings)
+        self.repository.streams = 1
         self.cloud_id = records.cloud_ids()[0]
         self.is_open = self.had_outage = False
         self.errors: list[str] = []
         self.failed: list[str] = []
 
-    def run(self, proofs: int, checks: bool = False) -> list[str]:
+    def run(self, proofs: int | None, checks: bool = False) -> list[str]:
         """Returns all errors."""
         last = self.records.get("run")
         # If this process dies, another host goes on.
@@ -166,37 +171,38 @@ class Job:
 
     def instances(self, subjects: list[Subject]) -> None:
         catalog, known = Catalog(self.repository), self.records.under("subject")
-        for subject in sorted(subjects, key=lambda each: turn_of(known[each.id])):
-            record = known[subject.id]
-            if self.is_done(record):
-                continue
-            with self.about(subject.id, label_of(subject)):
-                started = time.time()
-                self.records.update(f"subject/{subject.id}", tried=started)
-                # Not on top of a chain that could not be restored.
-                full = bool(record.get("proofError")) and record["triedBackup"] == record["backup"]
-                try:
-                    manifest = Taker(self.cloud, catalog, self.cloud_id, full).take(subject)
-                except Failure:
-                    if self.was_deleted(subject):
-                        self.records.remove(f"subject/{subject.id}")
-                        continue
-                    raise
-                self.records.update(f"subject/{subject.id}", backup=manifest["backup"], backedUp=started, error=None,
-                                    consistency=manifest["consistency"], note=manifest.get("note"),
-                                    layers=[disk["layers"][-1] for disk in manifest["disks"]])
-                log(f"backed up {label_of(subject)}: {manifest['consistency']}, "
-                    f"{manifest['storedBytes'] / 1e6:.1f} MB new, {time.time() - started:.0f} s")
+        due = sorted((each for each in subjects if not self.is_done(known[each.id])),
+                     key=lambda each: turn_of(known[each.id]))
+        if due:
+            in_parallel(due, sources(self.cloud), self.repository,
+                        lambda subject: self.back_up(subject, known[subject.id], catalog))
 
-    def was_deleted(self, subject: Subject) -> bool:
-        service, path = ("compute", "/servers") if subject.kind == "instance" else ("volumev3", "/volumes")
-        found = self.cloud.find(service, f"{path}/{subject.id}")
-        return found is None or "deleting" in (found["status"], found.get("OS-EXT-STS:task_state"))
+    def back_up(self, subject: Subject, record: Json, catalog: Catalog) -> None:
+        """In a thread, with a session of its own. It writes only this subject's record, and Records connects anew
+        for each statement."""
+        with self.about(subject.id, label_of(subject)):
+            cloud, started = Cloud(self.settings), time.time()
+            self.records.update(f"subject/{subject.id}", tried=started)
+            # Not on top of a chain that could not be restored.
+            full = bool(record.get("proofError")) and record["triedBackup"] == record["backup"]
+            try:
+                manifest = Taker(cloud, catalog, self.cloud_id, full).take(subject)
+            except Failure:
+                if was_deleted(cloud, subject):
+                    return self.records.remove(f"subject/{subject.id}")
+                raise
+            self.records.update(f"subject/{subject.id}", backup=manifest["backup"], backedUp=started, error=None,
+                                consistency=manifest["consistency"], note=manifest.get("note"),
+                                layers=[disk["layers"][-1] for disk in manifest["disks"]])
+            log(f"backed up {label_of(subject)}: {manifest['consistency']}, "
+                f"{manifest['storedBytes'] / 1e6:.1f} MB new, {time.time() - started:.0f} s")
 
-    def due_proofs(self, count: int) -> list[str]:
+    def due_proofs(self, count: int | None) -> list[str]:
         """In turn. A retry of the run does only those that are still missing."""
         tried = {uuid: record.get("proofTried") or 0 for uuid, record in self.records.under("subject").items()
                  if record.get("provable") and record.get("backup")}
+        if count is None:
+            count = max(LEAST_PROOFS, math.ceil(len(tried) / PROOF_DAYS / len(set(self.settings.times))))
         done = sum(at >= self.since for at in tried.values())
         waiting = sorted((uuid for uuid in tried if tried[uuid] < self.since), key=tried.__getitem__)
         return waiting[:max(0, count - done)]
@@ -219,7 +225,9 @@ class Job:
                 self.records.update(name, proven=time.time(), provenBackup=record["backup"], proofError=None)
                 log(f"proved {label}: {sign}")
             except Exception as failure:
-                self.records.update(name, proofError=reason_of(failure))
+                self.records.update(name, proofError=reason_of(failure),
+                                    # A lack of space is no reason for a full backup.
+                                    triedBackup=None if isinstance(failure, NoRoom) else record["backup"])
                 failures.append(f"proof of {label}: {failure}")
                 log(f"FAILED {failures[-1]}")
         return failures
@@ -244,6 +252,12 @@ class Job:
                 raise
             return postpone(str(failure))
         return None
+
+
+def was_deleted(cloud: Cloud, subject: Subject) -> bool:
+    service, path = ("compute", "/servers") if subject.kind == "instance" else ("volumev3", "/volumes")
+    found = cloud.find(service, f"{path}/{subject.id}")
+    return found is None or "deleting" in (found["status"], found.get("OS-EXT-STS:task_state"))
 
 
 def postpone(reason: str) -> str:

@@ -4,6 +4,7 @@ from contextlib import suppress
 
 from catalog import Catalog, Entry
 from cloud import Cloud, Refused
+from disks import GIB
 from inventory import PROOF_PROJECT
 from records import Records
 from restore import Restorer, Workplace, workplace
@@ -15,12 +16,37 @@ NETWORK = "proof"
 OURS = "Holds the instances that prove backups. Everything in it is temporary."
 
 
+class NoRoom(Failure):
+    pass
+
+
+class ProofRestorer(Restorer):
+    """Disks count with their full size, which the guest can write. They may take half of what is free in their store:
+    tenants write there too. Nova and Cinder choose the store, so it is measured when the empty disk exists."""
+
+    def __init__(self, place: Workplace, catalog: Catalog, manifest: Json) -> None:
+        super().__init__(place, catalog, manifest)
+        self.free: dict[str, int] = {}
+        self.needed: dict[str, int] = {}
+
+    def fill(self, disk: Json, host: str, request: Json) -> None:
+        room = self.agents.ask(host, "room", request)
+        if room["free"] is not None:
+            store = room["store"]
+            needed = self.needed[store] = self.needed.get(store, 0) + disk["bytes"]
+            # The first figure is from before the earlier disks were written.
+            if 2 * needed > self.free.setdefault(store, room["free"]) or 2 * disk["bytes"] > room["free"]:
+                raise NoRoom(f"there is no room for a proof in {store}: it needs twice its {needed / GIB:.1f} GiB, "
+                             f"and {room['free'] / GIB:.1f} GiB are free")
+        super().fill(disk, host, request)
+
+
 def prove(admin: Cloud, records: Records, catalog: Catalog, backup: Entry) -> str:
     """Returns the sign of life. The caller holds the lease `backup`."""
     manifest = catalog.manifest(backup)
     with workplace(admin, records, "backup", proof_project(admin)) as place:
         port = isolated_port(place, manifest["server"]["ports"])
-        restorer = Restorer(place, catalog, manifest)
+        restorer = ProofRestorer(place, catalog, manifest)
         server = restorer.instance(f"proof-{manifest['backup']}", [port["id"]], "")
         path = f"/servers/{server['id']}"
         admin.act("compute", path, "os-start")

@@ -25,7 +25,7 @@ def status(settings: Settings, records: Records) -> Json:
 
     def subject(uuid: str, record: Json) -> Json:
         kind, seen, gap = record.get("kind", uuid), record.get("seen", since), record.get("notCovered") or None
-        is_proved = record.get("provable", False) and settings.proofs > 0
+        is_proved = record.get("provable", False) and settings.proofs != 0
         return {
             "kind": kind, "id": uuid, "name": record.get("name", settings.cluster), "project": record.get("project"),
             **{name: record.get(name) for name in ("backup", "consistency", "note", "error", "proofError")},

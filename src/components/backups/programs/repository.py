@@ -50,6 +50,8 @@ class Repository:
                             "RESTIC_CACHE_DIR": f"{settings.work}/cache", "TZ": "UTC",
                             **json.loads(settings.credentials)}
         self.locks_reads = False
+        # The processes that share the bandwidth limit. A restore has no limit.
+        self.streams = 0
 
     def open(self, may_create: bool = False) -> None:
         """`may_create` only the first time: a repository that has vanished must not be replaced silently."""
@@ -143,10 +145,16 @@ class Repository:
     def command(self, words: tuple[str, ...]) -> list[str]:
         """restic takes a lock for stale if it has this host's name and no such process is here. Another cloud may
         have a host of the same name, so restic gets a name of its own."""
-        command = ["restic", *self.settings.restic_options, *words]
+        command = ["restic", *self.settings.restic_options, *self.limits(), *words]
         if "--no-lock" in words:
             return command
         return ["unshare", "--uts", "sh", "-c", 'hostname "$0" && exec "$@"', lock_name(self.settings.work), *command]
+
+    def limits(self) -> list[str]:
+        if not self.streams or not self.settings.bandwidth:
+            return []
+        kib = max(1, int(self.settings.bandwidth * 1e6 / 8 / 1024 / self.streams))
+        return [f"--limit-upload={kib}", f"--limit-download={kib}"]
 
     def restic(self, *words: str, seconds: float = float("inf"), patience: float | None = None,
                watch: Watch | None = None, output: IO[bytes] | None = None, directory: Path | None = None,

@@ -101,6 +101,7 @@ def prove(settings: Settings, request: Json) -> Json:
 def check_now(settings: Settings, request: Json) -> Json:
     records, repository = Records(settings), Repository(settings)
     with records.lease(LANE):
+        repository.streams = 1
         repository.open()
         check(repository, records, everything=bool(request.get("all")))
         return {"errors": damage_of(records)}

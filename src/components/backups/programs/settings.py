@@ -47,7 +47,8 @@ class Settings(NamedTuple):
     """Seconds after midnight, UTC."""
     keep: dict[str, int]
     projects: list[str]
-    proofs: int
+    proofs: int | None
+    """For each run; None: by the number of instances."""
     addresses: dict[str, str]
     volume_hosts: list[str]
     control_plane: list[Json]
@@ -65,6 +66,9 @@ class Settings(NamedTuple):
     append_only: bool = False
     check_days: int = 0
     """Days in which checks read all data; 0 for no scheduled check."""
+    parallel: int = 1
+    bandwidth: float = 0
+    """Mbit/s to and from the repository; 0 for no limit."""
 
 
 def read_host_settings(directory: Path) -> HostSettings:
@@ -78,7 +82,8 @@ def read_settings(directory: Path) -> Settings:
 
 def log(message: str) -> None:
     """Tenants choose names, and operators read this in a terminal."""
-    print("".join(each if each.isprintable() else "?" for each in message), flush=True)
+    # In one piece, or the lines of threads would mix.
+    print("".join(each if each.isprintable() else "?" for each in message) + "\n", end="", flush=True)
 
 
 def last_line(text: str) -> str:

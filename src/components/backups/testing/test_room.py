@@ -1,0 +1,45 @@
+"""A proof leaves half of the free space: on a small file system and in Ceph, as the real agent measures them."""
+from types import SimpleNamespace
+from typing import Any
+from unittest.mock import patch
+
+import cloud
+from bench import MIB, Bench
+from disks import GIB
+from one_osd import HOST, rbd, start_ceph
+from proof import NoRoom, ProofRestorer
+from restore import Restorer
+from settings import Json, run
+
+
+class RoomTest(Bench):
+    host = HOST
+
+    def written(self, volume: Json, *sizes: int) -> int:
+        """How many of the disks a proof writes."""
+        admin = cloud.Cloud(self.settings)
+        place: Any = SimpleNamespace(admin=admin, tenant=admin, mark="")
+        restorer = ProofRestorer(place, place, {"backup": "b"})
+        with patch.object(Restorer, "fill") as fill:
+            try:
+                for size in sizes:
+                    restorer.fill({"bytes": size}, "here", cloud.stored(volume))
+            except NoRoom as failure:
+                self.assertRegex(str(failure), "GiB are free")
+        return fill.call_count
+
+    def test_a_file_system(self) -> None:
+        share = f"{self.directory}/mnt/share"
+        run("mount", "-t", "tmpfs", "-o", "size=100M", "share", share)
+        self.addCleanup(run, "umount", share)
+        volume, _ = self.file_volume()
+        self.assertEqual([self.written(volume, 60 * MIB), self.written(volume, *[20 * MIB] * 3)], [0, 2])
+
+    def test_ceph_and_the_quota_of_a_pool(self) -> None:
+        start_ceph()
+        volume = self.api.volume("rbd")
+        rbd("create", "--size=1G", f"volumes/volume-{volume['id']}")
+        self.assertEqual([self.written(volume, 5 * GIB), self.written(volume, GIB)], [0, 1])
+        run("ceph", "osd", "pool", "set-quota", "volumes", "max_bytes", str(GIB))
+        self.addCleanup(run, "ceph", "osd", "pool", "set-quota", "volumes", "max_bytes", "0")
+        self.assertEqual(self.written(volume, GIB), 0)
