@@ -14,6 +14,8 @@ export interface ScheduledBackups {
   readonly keep: Readonly<Record<string, number>>;
   /** Names, ids or patterns. */
   readonly projects: readonly string[];
+  /** Whether their Glance images are backed up too. */
+  readonly images: boolean;
   /** Instances that are restored and booted after each run; `auto`: each one in four weeks. */
   readonly proofs: number | 'auto';
   /** The hosts cannot delete, and leave retention to `hastack backups expire`. */
@@ -62,6 +64,8 @@ export interface BackupStatus {
   readonly lastRun: string | null;
   /** When `restic check` last ended. Damage is among `errors`. Absent from hosts that run 0.2.0. */
   readonly lastCheck?: string | null;
+  /** The number of images that had a backup after the last run. Their failures are among `errors`. */
+  readonly images?: number | null;
   /** When a restore of the control plane put retention on hold. Absent from hosts that run 0.2.0. */
   readonly retentionHeldSince?: string | null;
   /** Why the last run postponed retention. */
@@ -71,7 +75,8 @@ export interface BackupStatus {
   readonly subjects: readonly BackupSubject[];
 }
 
-export interface ListedBackup extends Pick<BackupSubject, 'kind' | 'id' | 'name' | 'project' | 'consistency'> {
+export interface ListedBackup extends Pick<BackupSubject, 'id' | 'name' | 'project' | 'consistency'> {
+  readonly kind: BackupKind | 'image';
   readonly backup: string;
   readonly takenAt: string;
   /** The deployment that took it. */
@@ -80,7 +85,7 @@ export interface ListedBackup extends Pick<BackupSubject, 'kind' | 'id' | 'name'
 }
 
 export interface RestoreRequest {
-  readonly kind: 'instance' | 'volume' | 'project';
+  readonly kind: 'instance' | 'volume' | 'image' | 'project';
   readonly wanted: string;
   /** Seconds since the epoch. */
   readonly before?: number | undefined;
@@ -89,7 +94,7 @@ export interface RestoreRequest {
 }
 
 export interface Restored {
-  readonly kind: 'instance' | 'volume';
+  readonly kind: 'instance' | 'volume' | 'image';
   readonly id: string;
   readonly name: string;
   /** Its id. */

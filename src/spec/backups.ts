@@ -27,6 +27,7 @@ export function resolveBackups(
     times: take('times', asked.times, ['02:00']),
     keep: { hours, last: Math.max(1, last), daily, weekly, monthly },
     projects: take('projects', asked.projects, ['*']),
+    images: asked.images ?? true,
     proofs: take<number | 'auto'>('proofs', asked.proofs, 'auto'),
     appendOnly: asked.appendOnly ?? false,
     checkDays: take('checkDays', asked.checkDays, 30),

@@ -31,7 +31,7 @@ export const listCommand = command<{ readonly name?: string }, [string]>({
     'Oldest first, including those that other clouds have taken. The id of a backup begins with its time, in UTC.',
   examples: [{ command: 'hastack backups list --name web', does: 'those of an instance, volume or project' }],
   uses: ['lab', 'state'],
-  flags: { name: word('NAME', 'Only the instance, volume or project with this name or id') },
+  flags: { name: word('NAME', 'Only the instance, volume, image or project with this name or id') },
   positional: { kind: 'tuple', parameters: [specArgument] },
   run: async (call, spec) =>
     withBackups(call, spec, async (input, { backupListFlow, backupListText }) => {

@@ -10,7 +10,10 @@ import cloud from '#programs/backups/programs/cloud.py';
 import controlPlane from '#programs/backups/programs/control_plane.py';
 import disks from '#programs/backups/programs/disks.py';
 import expiry from '#programs/backups/programs/expiry.py';
+import glance from '#programs/backups/programs/glance.py';
 import guests from '#programs/backups/programs/guests.py';
+import imageRestore from '#programs/backups/programs/image_restore.py';
+import images from '#programs/backups/programs/images.py';
 import inventory from '#programs/backups/programs/inventory.py';
 import job from '#programs/backups/programs/job.py';
 import parallel from '#programs/backups/programs/parallel.py';
@@ -39,6 +42,9 @@ export const SCHEDULER_MODULES = {
   cloud,
   control_plane: controlPlane,
   expiry,
+  glance,
+  image_restore: imageRestore,
+  images,
   inventory,
   job,
   parallel,

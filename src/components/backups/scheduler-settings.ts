@@ -56,6 +56,7 @@ function settings(ctx: HostContext, backups: ScheduledBackups): object {
     check_days: backups.checkDays,
     parallel: backups.parallel,
     bandwidth: backups.bandwidth ?? 0,
+    images: backups.images,
     addresses: Object.fromEntries(
       ctx.members('backup-agent').map(({ name }) => [name, ctx.addressOf(name, 'internal')]),
     ),

@@ -76,6 +76,11 @@ export const backups = z
         'Names, ids or patterns with *; all projects unless given. With [] only the control plane is backed up.',
       )
       .meta({ title: 'a list of projects', examples: ["[finance, 'web-*']"] }),
+    images: z
+      .boolean()
+      .optional()
+      .describe('Whether the Glance images of these projects are backed up; true unless given.')
+      .meta({ title: 'true or false', examples: [false] }),
     // restic divides the packs into at most 256 parts.
     checkDays: z
       .int()
@@ -99,10 +104,11 @@ export const backups = z
       .describe('Compute hosts that are backed up at a time, one instance on each; 4 unless given.')
       .meta({ title: 'a whole number from 1 to 64', examples: [8] }),
     bandwidth: value.speed
+      .refine((mbits) => mbits >= 1, 'is less than 1M; leave it out for no limit')
       .optional()
       .describe('Limit for the traffic of backups, proofs and checks with the repository; none unless given.'),
   })
-  .describe('Scheduled backups of instances, volumes and the control plane, which the hosts run.')
+  .describe('Scheduled backups of instances, volumes, images and the control plane, which the hosts run.')
   .meta({
     title: 'the settings of backups',
     examples: ['{ repository: "rest:https://backup.example.org:8000/campus", key: backups.key }'],

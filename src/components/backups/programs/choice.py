@@ -20,10 +20,11 @@ def choose(backups: list[Entry], request: Json) -> tuple[list[Choice], list[str]
     before = request.get("before", float("inf"))
     backups = [each for each in backups if each.time <= before and each.tag("kind") != "control-plane"]
     if kind == "project":
-        chosen = [each for each in backups if wanted in (each.tag("project"), each.tag("project-name"))]
+        chosen = [each for each in backups if wanted in (each.tag("project"), each.tag("project-name"))
+                  and each.tag("kind") != "image"]
         project = only(kind, wanted, {each.tag("project"): each for each in chosen})
         return of_project([each for each in chosen if each.tag("project") == project])
-    if kind == "instance":
+    if kind in ("instance", "image"):
         found = {each.tag("subject"): each for each in backups if each.tag("kind") == kind
                  and wanted in (each.tag("backup"), each.tag("subject"), each.tag("name"))}
         return [Choice(found[only(kind, wanted, found)], "")], []

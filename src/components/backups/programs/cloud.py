@@ -73,7 +73,9 @@ class Cloud:
         while service in self.settings.endpoints:
             page = self.call("GET", service, f"{path}?{urlencode(filters)}")
             found += page[key]
-            if not page[key] or not any(link["rel"] == "next" for link in page.get(f"{key}_links", [])):
+            # Glance has no list of links.
+            has_more = "next" in page or any(link["rel"] == "next" for link in page.get(f"{key}_links", []))
+            if not page[key] or not has_more:
                 break
             filters["marker"] = page[key][-1]["id"]
         return found

@@ -12,7 +12,7 @@ import time
 from catalog import Catalog, Entry
 from report import listed
 from repository import LOCKED, Repository, RepositoryFailure
-from retention import lifetime
+from retention import expired_images, lifetime
 from settings import Failure, Json, iso
 
 CLOCK_SKEW = 3600
@@ -49,7 +49,8 @@ def expire(request: Json) -> Json:
         return agreed is None or entry.snapshot["id"] in agreed
 
     kept = {each.tag("backup") for each in own if now < each.time + lifetime(each.time, keep) or not is_agreed(each)}
-    gone, unused = catalog.expired(clouds, keep, kept | set(request["protected"]))
+    gone, unused = catalog.expired(clouds, keep, kept | set(request["protected"]),
+                                   expired_images(catalog, clouds, keep, now))
     # A run that has begun since has layers without a manifest.
     unused = [each for each in unused if is_agreed(each)]
     if agreed is not None:

@@ -1,4 +1,4 @@
-"""One run: control plane, instances and volumes, proofs, check, retention. It records each outcome as it goes."""
+"""One run: control plane, instances, volumes, proofs, images, check, retention. It records each outcome as it goes."""
 import math
 import subprocess
 import time
@@ -13,13 +13,14 @@ from ceph import Ceph
 from check import check
 from cloud import Cloud
 from control_plane import take_control_plane
+from images import Images
 from inventory import Inventory, Subject, take_inventory
 from parallel import in_parallel, sources
 from proof import NoRoom, prove
 from records import Records
 from repository import LOCKED, Repository, RepositoryFailure
 from restore import clean_up
-from retention import hold_of, protected
+from retention import expired_images, hold_of, protected
 from settings import Failure, Json, Settings, iso, log
 from take import Taker
 
@@ -66,6 +67,8 @@ class Job:
             if inventory:
                 self.instances([each for each in inventory.subjects if not each.not_covered])
                 self.prove(self.due_proofs(proofs))
+            if "image" in self.settings.endpoints:
+                self.images()
         postponed = None
         if self.is_open:
             if inventory:
@@ -197,6 +200,25 @@ class Job:
             log(f"backed up {label_of(subject)}: {manifest['consistency']}, "
                 f"{manifest['storedBytes'] / 1e6:.1f} MB new, {time.time() - started:.0f} s")
 
+    def images(self) -> None:
+        """Their errors are the run's: an image has no row in the status."""
+        images, count = Images(self.cloud, Catalog(self.repository), self.records.cloud_ids()), 0
+        try:
+            for image, project in images.selected() if self.settings.images else []:
+                try:
+                    images.back_up(image, project)
+                    count += 1
+                except RepositoryFailure:
+                    raise
+                except Exception as failure:
+                    if self.cloud.find("image", f"/images/{image['id']}"):
+                        label = f"image {project['name']}/{image['name'] or image['id']}"
+                        self.errors.append(f"{label}: {reason_of(failure)}")
+                        log(f"FAILED {self.errors[-1]}")
+            self.records.update("images", count=count)
+        finally:
+            self.records.update("images", current=sorted(images.current.values()))
+
     def due_proofs(self, count: int | None) -> list[str]:
         """In turn. A retry of the run does only those that are still missing."""
         tried = {uuid: record.get("proofTried") or 0 for uuid, record in self.records.under("subject").items()
@@ -244,7 +266,9 @@ class Job:
             catalog = Catalog(self.repository, complete=True)
             # Locks may have become stale since the run began.
             self.repository.restic("unlock")
-            gone, unused = catalog.expired(self.records.cloud_ids(), self.settings.keep, protected(self.records))
+            clouds, keep = self.records.cloud_ids(), self.settings.keep
+            gone, unused = catalog.expired(clouds, keep, protected(self.records),
+                                           expired_images(catalog, clouds, keep, time.time()))
             catalog.remove(gone, unused)
             log(f"retention removed {len(gone)} backups")
         except RepositoryFailure as failure:

@@ -39,6 +39,7 @@ def status(settings: Settings, records: Records) -> Json:
                       key=lambda each: (each["project"] or "", each["name"]))
     return {"repository": settings.repository, "running": is_running, "errors": errors, "subjects": subjects,
             "lastRun": run.get("finished") and iso(run["finished"]) or None, "lastCheck": checked and iso(checked),
+            "images": records.get("images").get("count"),
             "retentionHeldSince": iso(hold["since"]) if hold else None, "retentionPostponed": run.get("postponed")}
 
 

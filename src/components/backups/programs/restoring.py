@@ -2,6 +2,7 @@
 from catalog import Catalog
 from choice import Choice, choose
 from cloud import Cloud
+from image_restore import restore_image
 from inventory import UNFINISHED
 from records import Records
 from repository import Repository, RepositoryFailure
@@ -29,7 +30,10 @@ def restore(settings: Settings, request: Json) -> Json:
             try:
                 manifest = catalog.manifest(choice.backup)
                 project = into["id"] if into else project_for(admin, manifest["project"])
-                restored.append(restore_one(admin, records, catalog, choice, manifest, project, request.get("name")))
+                name = request.get("name")
+                restored.append(restore_image(admin, records, catalog, manifest, project, name)
+                                if request["kind"] == "image" else
+                                restore_one(admin, records, catalog, choice, manifest, project, name))
             except Failure as failure:
                 if len(choices) == 1 or isinstance(failure, RepositoryFailure):
                     raise

@@ -1,14 +1,17 @@
-"""What must not expire, beside what restic's policy keeps (catalog.py).
+"""The rules of retention beside restic's policy (catalog.py).
 
 That policy keeps the newest backup of each period, so whoever can add snapshots can displace the real ones.
 Manual: https://restic.readthedocs.io/en/v0.18.0/060_forget.html#security-considerations-in-append-only-mode
 """
 from datetime import datetime, timezone
 
+from catalog import Catalog, Entry
 from records import Records
 
 DAY = 86400
 SUNDAY = 6
+# An image that exists gets a new manifest after this time.
+IMAGE_RENEWAL = 30 * DAY
 
 
 def hold_of(records: Records) -> str:
@@ -20,7 +23,16 @@ def hold_of(records: Records) -> str:
 
 def protected(records: Records) -> set[str]:
     """The ids of backups that stay whatever their age."""
-    return {record["provenBackup"] for record in records.under("subject").values() if record.get("provenBackup")}
+    proven = {record["provenBackup"] for record in records.under("subject").values() if record.get("provenBackup")}
+    return proven | set(records.get("images").get("current", []))
+
+
+def expired_images(catalog: Catalog, clouds: list[str], keep: dict[str, int], now: float) -> list[Entry]:
+    """By their own age, so that a deleted image stays for the longest period of `keep`, and up to a month more."""
+    longest = max(keep.get(period, 0) * seconds for period, seconds in (
+        ("hours", 3600), ("last", DAY), ("daily", DAY), ("weekly", 7 * DAY), ("monthly", 31 * DAY)))
+    return [each for each in catalog.backups if each.tag("kind") == "image" and each.tag("cloud") in clouds
+            and each.time + IMAGE_RENEWAL + longest < now]
 
 
 def lifetime(taken: float, keep: dict[str, int]) -> int:

@@ -4,7 +4,8 @@ setup     creates the tables
 tick      writes the metrics, and starts the unit that runs `due` if there is work
 due       does what the schedule asks for, unless another host does
 health    prints one line, and fails if something needs attention
-status, list, run, prove, check, restore, release, retention     print their result, or {"error"}, as JSON on the last line
+status, list, run, prove, check, restore, release, retention
+          print their result, or {"error"}, as JSON on the last line
 """
 import json
 import os

@@ -69,6 +69,7 @@ class Settings(NamedTuple):
     parallel: int = 1
     bandwidth: float = 0
     """Mbit/s to and from the repository; 0 for no limit."""
+    images: bool = True
 
 
 def read_host_settings(directory: Path) -> HostSettings:
