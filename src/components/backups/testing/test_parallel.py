@@ -7,6 +7,7 @@ from typing import Any
 from unittest.mock import patch
 
 from bench import MIB, Bench, figure
+from catalog import tags
 from job import Job
 from repository import RepositoryFailure
 from settings import Json
@@ -29,7 +30,8 @@ class ParallelTest(Bench):
         def read(taker: Taker, name: str) -> Json:
             (disk := self.directory / name).write_bytes(os.urandom(size))
             layer = f"{taker.id}.0"
-            taker.save(f"{layer}.raw", [("layer", layer)], ["sh", "-c", SLOW_DISK, str(disk), str(pause)])
+            taker.catalog.repository.save(f"{layer}.raw", tags(taker.cloud_id, "layer", [("layer", layer)]),
+                                          ["sh", "-c", SLOW_DISK, str(disk), str(pause)])
             return {"consistency": "crash", "disks": [{"volume": None, "bytes": size, "layers": [layer]}]}
 
         def take(taker: Taker, subject: Any, real: Any = Taker.take) -> Any:
