@@ -3,7 +3,7 @@ import json
 import os
 import shutil
 
-from settings import HostSettings, Json, run
+from settings import Failure, HostSettings, Json, run
 
 
 def room_for(host: HostSettings, path: str) -> Json:
@@ -21,7 +21,8 @@ def room_for(host: HostSettings, path: str) -> Json:
 def free_in_pool(host: HostSettings, name: str) -> int:
     """max_avail allows for replicas, and ends where the fullest OSD refuses writes."""
     pools = json.loads(run("ceph", *host.ceph, "df", "detail", "--format=json", seconds=45))["pools"]
-    [pool] = [each["stats"] for each in pools if each["name"] == name]
+    if not (pool := next((each["stats"] for each in pools if each["name"] == name), None)):
+        raise Failure(f"Ceph does not report the free space of the pool {name}; see whether a manager runs")
     quota = [max(0, pool["quota_bytes"] - pool["stored"])] if pool["quota_bytes"] else []
     return int(min([pool["max_avail"], *quota]))
 

@@ -47,8 +47,8 @@ class GlanceModel(ThreadingHTTPServer):
 
     def answer(self, method: str, path: str, body: bytes) -> tuple[int, Any]:
         url = urlsplit(path)
-        kind, image, part = [*url.path[1:].split("/"), "", ""][:3]
-        if kind == "auth":
+        _, image, part = [*url.path[1:].split("/"), "", ""][:3]
+        if url.path.endswith("/auth/tokens"):
             return 201, TOKEN
         if not image and method == "GET":
             return 200, self.page(dict(parse_qsl(url.query)))

@@ -1,15 +1,16 @@
 """A proof leaves half of the free space: on a small file system and in Ceph, as the real agent measures them."""
+import re
 from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
 
 import cloud
-from bench import MIB, Bench
+from bench import MIB, Bench, start, stop
 from disks import GIB
 from one_osd import HOST, rbd, start_ceph
 from proof import NoRoom, ProofRestorer
 from restore import Restorer
-from settings import Json, run
+from settings import Failure, Json, run
 
 
 class RoomTest(Bench):
@@ -39,6 +40,11 @@ class RoomTest(Bench):
         start_ceph()
         volume = self.api.volume("rbd")
         rbd("create", "--size=1G", f"volumes/volume-{volume['id']}")
+        self.assertRaisesRegex(Failure, "whether a manager runs", self.written, volume, GIB)
+        keyring = f"{self.directory}/mgr.keyring"
+        run("ceph", "auth", "get-or-create", "mgr.a", "mon", "profile mgr", "osd", "allow *", "-o", keyring)
+        self.addCleanup(stop, start("ceph-mgr", "-f", "-i", "a", f"--keyring={keyring}", f"--mgr-data={self.directory}",
+                                    ready=lambda: re.search(r'"max_avail":[1-9]', run("ceph", "df", "-f", "json"))))
         self.assertEqual([self.written(volume, 5 * GIB), self.written(volume, GIB)], [0, 1])
         run("ceph", "osd", "pool", "set-quota", "volumes", "max_bytes", str(GIB))
         self.addCleanup(run, "ceph", "osd", "pool", "set-quota", "volumes", "max_bytes", "0")
