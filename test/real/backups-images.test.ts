@@ -1,4 +1,4 @@
-// Backups of images, the check of the repository and the operator's expiry, on the twins `backups` of specs/twins.json.
+// Backups of images, the repository's check, expiry and the room for proofs, on the twins `backups` of specs/twins.json.
 //   HASTACK_TWINS=SPEC npm run real -- test/real/backups-images.test.ts
 // The steps run in any order, and back up no instance.
 import { readFile, rm, writeFile } from 'node:fs/promises';
@@ -100,6 +100,19 @@ describe.skipIf(TWINS === undefined)('backups of images', { timeout: 5 * MINUTES
     await expect(expire()).rejects.toMatchObject({ code: 1, stdout: expect.stringContaining('not confirmed') });
     expect(await expire('--yes')).toMatchObject({ removed: true, expired: [{ backup: 'long-ago' }] });
     expect(await expire('--dry-run')).toMatchObject({ removed: false, expired: [] });
+  });
+
+  it("step 5: measure the room for a proof with Nova's Ceph user, and within a pool's quota", async () => {
+    const program = `import sys, pathlib, room, settings
+print(room.free_in_pool(settings.read_host_settings(pathlib.Path(sys.argv[1])), "vms"))`;
+    const free = async () => Number(await on('srv2', `cd ${PROGRAMS}; python3 -B -c '${program}' ${CONFIG}`));
+    const whole = await free();
+    // The resident tenant's proofs need twice their 2 GiB.
+    expect(whole).toBeGreaterThan(2 ** 32);
+    const quota = Math.floor(whole * 0.9);
+    onTestFinished(async () => void (await on('srv1', 'ceph osd pool set-quota vms max_bytes 0')));
+    await on('srv1', `ceph osd pool set-quota vms max_bytes ${quota}`);
+    expect(await free()).toBeLessThanOrEqual(quota);
   });
 });
 

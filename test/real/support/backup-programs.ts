@@ -12,7 +12,6 @@ export const BENCH_MODULES = readdirSync(DIRECTORY)
 export const BENCH_PACKAGES = [
   'apache2-utils',
   'ceph-common',
-  'ceph-mgr',
   'ceph-mon',
   'ceph-osd',
   'libnbd-bin',

@@ -1,11 +1,10 @@
-"""A proof leaves half of the free space: on a small file system and in Ceph, as the real agent measures them."""
-import re
+"""A proof leaves half of the free space that the agent measures. A Ceph with a manager: backups-images.test.ts."""
 from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
 
 import cloud
-from bench import MIB, Bench, start, stop
+from bench import MIB, Bench
 from disks import GIB
 from one_osd import HOST, rbd, start_ceph
 from proof import NoRoom, ProofRestorer
@@ -36,16 +35,8 @@ class RoomTest(Bench):
         volume, _ = self.file_volume()
         self.assertEqual([self.written(volume, 60 * MIB), self.written(volume, *[20 * MIB] * 3)], [0, 2])
 
-    def test_ceph_and_the_quota_of_a_pool(self) -> None:
+    def test_nothing_is_written_to_a_ceph_without_figures(self) -> None:
         start_ceph()
         volume = self.api.volume("rbd")
         rbd("create", "--size=1G", f"volumes/volume-{volume['id']}")
         self.assertRaisesRegex(Failure, "whether a manager runs", self.written, volume, GIB)
-        keyring = f"{self.directory}/mgr.keyring"
-        run("ceph", "auth", "get-or-create", "mgr.a", "mon", "profile mgr", "osd", "allow *", "-o", keyring)
-        self.addCleanup(stop, start("ceph-mgr", "-f", "-i", "a", f"--keyring={keyring}", f"--mgr-data={self.directory}",
-                                    ready=lambda: re.search(r'"max_avail":[1-9]', run("ceph", "df", "-f", "json"))))
-        self.assertEqual([self.written(volume, 5 * GIB), self.written(volume, GIB)], [0, 1])
-        run("ceph", "osd", "pool", "set-quota", "volumes", "max_bytes", str(GIB))
-        self.addCleanup(run, "ceph", "osd", "pool", "set-quota", "volumes", "max_bytes", "0")
-        self.assertEqual(self.written(volume, GIB), 0)
