@@ -1,7 +1,7 @@
 // Scheduled backups as text. Names come from tenants, so everything is made printable.
-import { formatDuration, table } from '../lib/text.ts';
+import { formatDuration, plural, table } from '../lib/text.ts';
 import { RETENTION_HELD } from '../model/scheduled-backups.ts';
-import type { BackupStatus, BackupSubject, JobResult, ListedBackup } from '../model/scheduled-backups.ts';
+import type { BackupStatus, BackupSubject, Expiry, JobResult, ListedBackup } from '../model/scheduled-backups.ts';
 import { printable } from './style.ts';
 
 export function backupStatusText(status: BackupStatus, now: number): string {
@@ -21,6 +21,8 @@ export function backupStatusText(status: BackupStatus, now: number): string {
   return lines([
     `${repository}${running ? ', a run is under way' : ''}`,
     printableTable([head, ...rows]),
+    ...(status.images ? [`Also backed up: ${plural(status.images, 'image')}.`] : []),
+    ...(status.lastCheck ? [`The repository was checked ${age(status.lastCheck, false)}.`] : []),
     ...errors.map((error) => printable(`FAILED ${error}`)),
     ...(retentionHeldSince ? [RETENTION_HELD] : []),
     ...(retentionPostponed ? [printable(`Retention is tried again every hour: ${retentionPostponed}`)] : []),
@@ -50,6 +52,12 @@ export function backupListText(backups: readonly ListedBackup[]): string {
     kind === 'instance' ? volumes.map((volume) => volume.name || volume.id).join(', ') : '',
   ]);
   return lines([printableTable([['BACKUP', 'PROJECT', 'NAME', 'KIND', 'CONSISTENCY', 'CLOUD', 'VOLUMES'], ...rows])]);
+}
+
+export function expiryText({ repository, expired, layers, kept, removed }: Expiry): string {
+  const what = `${plural(expired.length, 'backup')} and ${plural(layers, 'disk layer')}`;
+  const summary = `${removed ? 'Removed' : 'To remove'} from ${repository}: ${what}, and unused data. Kept: ${plural(kept, 'backup')}.`;
+  return `${expired.length === 0 ? '' : backupListText(expired)}${summary}\n`;
 }
 
 export function jobText({ errors, restored = [] }: JobResult): string {

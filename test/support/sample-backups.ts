@@ -6,6 +6,17 @@ export function withBackups(cluster: Cluster): Cluster {
   const files = { key: 'backups.key', credentials: 'backups.env' };
   return {
     ...cluster,
-    backups: { repository, files, times: ['02:00'], keep: { last: 1 }, projects: ['*'], proofs: 3 },
+    backups: {
+      repository,
+      files,
+      times: ['02:00'],
+      keep: { last: 1 },
+      projects: ['*'],
+      proofs: 3,
+      appendOnly: false,
+      checkDays: 30,
+      parallel: 4,
+      images: true,
+    },
   };
 }

@@ -18,6 +18,7 @@ const CASES: readonly Omit<RuleCase, 'rule'>[] = [
   { why: 'S3 without keys', edits: [['', backups('s3:https://s3.example.org/a')]], line: 's3:', says: /needs backups.credentials/, follow: [['  key: k', '  key: k\n  credentials: c']] },
   { why: 'SFTP without host keys', edits: [['', backups(SFTP, '  identity: i\n')]], line: 'sftp:', says: /knownHosts/, follow: [['  key: k', '  key: k\n  knownHosts: h']] },
   { why: 'a key without effect', edits: [['', backups('/mnt/vault', '  identity: i\n')]], line: 'identity', says: /does not apply/, follow: [['  identity: i\n', '']] },
+  { why: 'append-only on a path', edits: [['', backups('/mnt/vault', '  appendOnly: true\n')]], line: 'appendOnly', says: /Only a REST server/, follow: [['  appendOnly: true\n', '']] },
   { why: 'a repository in the cluster', edits: [['', backups('rest:http://ctl2:8000/a')]], line: 'rest:', says: /belongs to this cluster/, follow: [['//ctl2', '//vault']] },
 ];
 

@@ -15,6 +15,7 @@ from pathlib import Path
 import disks
 from ceph import Ceph
 from guests import Guest, has_backup_job, undo
+from room import room_for
 from settings import Failure, HostSettings, Json, read_host_settings, run
 
 UUID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -141,6 +142,7 @@ def part(host: HostSettings, request: Json) -> None:
 VERBS: dict[str, Callable[[HostSettings, Json], object]] = {
     "hold": hold, "read-job": read_job, "read": read, "write": write, "life": life, "part": part,
     "find": lambda host, request: answer(bool(place(host, request))),
+    "room": lambda host, request: answer(room_for(host, place(host, request).path)),
 }
 
 

@@ -70,8 +70,9 @@ class Catalog:
                     raise Failure(f"backup {manifest['backup']} is damaged: its layer {layer} is missing")
         return manifest
 
-    def expire(self, clouds: list[str], keep: dict[str, int], proven: set[str]) -> int:
-        """Removes backups of this cloud only, then the layers that no backup uses. Returns the number of backups.
+    def expired(self, clouds: list[str], keep: dict[str, int], proven: set[str],
+                also: Iterable[Entry] = ()) -> tuple[list[Entry], list[Entry]]:
+        """Backups of this cloud only, and the layers that no other backup uses. `also` have expired by another rule.
 
         restic's policy counts only periods with a backup, so failures never push out the last one.
         """
@@ -83,19 +84,23 @@ class Catalog:
         groups = self.repository.restic("forget", "--dry-run", "--no-lock", "--json", "--group-by=paths", *kinds,
                                         *policy)
         old = {each["id"] for group in json.loads(groups or "[]") or [] for each in group["remove"] or []}
+        old |= {each.snapshot["id"] for each in also}
         gone = [each for each in self.backups if each.snapshot["id"] in old and each.tag("backup") not in proven]
         used = {layer for backup in self.backups if backup not in gone for layer in backup.all("uses")}
         unused = [entry for layer, entry in self.layers.items()
                   if layer not in used and entry.tag("cloud") in clouds and entry.tag("format") == str(FORMAT)]
+        return gone, unused
+
+    def remove(self, gone: list[Entry], unused: list[Entry]) -> None:
         # Manifests first: a kill in between leaves only unused layers.
         for entries in (gone, unused):
             for start in range(0, len(entries), 500):
                 self.forget([entry.snapshot["id"] for entry in entries[start:start + 500]])
         self.repository.restic("prune", "--quiet")
-        return len(gone)
 
     def forget(self, ids: list[str]) -> None:
         self.repository.restic("forget", "--quiet", *ids)
         # restic 0.18.0 exits with 0 when the server refuses.
         if any(snapshot["id"] in ids for snapshot in self.repository.snapshots()):
-            raise Failure("the repository refuses to remove old backups; an append-only server is not supported")
+            raise Failure("the repository refuses to remove old backups; an append-only server needs "
+                          "backups.appendOnly, and `hastack backups expire` with another address")

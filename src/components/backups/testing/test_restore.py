@@ -93,6 +93,7 @@ class World:
         with patch.multiple(Cloud, __init__=log_in, me=lambda own: (ME, own.project or "service"),
                             call=lambda own, *request: self.model.call(own.project, *request)), \
                 patch.multiple(restoring, Records=itself, Repository=itself, Catalog=itself), \
+                patch("agents.Agents.ask", return_value={"store": "Ceph", "free": 1 << 40}), \
                 patch("agents.Agents.command"), patch("secrets.token_hex", return_value="0"), patch("builtins.print"):
             return work()
 
