@@ -125,7 +125,11 @@ def describe_port(cloud: Cloud, port: Json) -> Json:
         return {"ip_address": fixed["ip_address"], "subnet": {name: subnet[name] for name in names}}
 
     network = cloud.show("network", f"/networks/{port['network_id']}")
+    floating = [{name: each[name] for name in ("floating_ip_address", "floating_network_id", "fixed_ip_address")}
+                for each in cloud.all("network", "/floatingips", port_id=port["id"])]
+    pairs = [{name: each[name] for name in ("ip_address", "mac_address")} for each in port["allowed_address_pairs"]]
     return {**{name: port[name] for name in ("mac_address", "security_groups", "port_security_enabled")},
+            "allowed_address_pairs": pairs, "floating_ips": floating,
             "network": {"id": network["id"], "name": network["name"]},
             "addresses": [address(each) for each in port["fixed_ips"]]}
 

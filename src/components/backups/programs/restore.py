@@ -7,6 +7,7 @@ import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from addresses import Addresses
 from agents import Agents
 from catalog import Catalog
 from cloud import STORES, Cloud, Refused, stored
@@ -14,7 +15,7 @@ from disks import GIB
 from inventory import UNFINISHED
 from records import Records
 from settings import Failure, Json, log, until
-from surroundings import blank_image, flavor_for, groups_for, port_for
+from surroundings import blank_image, flavor_for, groups_for
 
 RESTORED_FROM = "hastack-restored-from"
 BUILD_SECONDS = 900
@@ -58,8 +59,8 @@ class Workplace:
             if volume["status"] == "maintenance":
                 self.admin.act("volumev3", f"/volumes/{volume['id']}", "os-reset_status", {"status": "available"})
             self.admin.delete("volumev3", f"/volumes/{volume['id']}/metadata/{UNFINISHED}")
-        for port in self.ports():
-            self.admin.call("PUT", "network", f"/ports/{port['id']}", {"port": {"description": ""}})
+        for kind, path in self.addresses():
+            self.admin.call("PUT", "network", path, {kind: {"description": ""}})
         for server in self.marked("compute", "/servers"):
             path = f"/servers/{server['id']}"
             self.admin.act("compute", path, "unlock")
@@ -85,11 +86,13 @@ class Workplace:
             return not volumes
 
         until("the unfinished volumes are not deleted", 600, volumes_are_gone)
-        for port in self.ports():
-            self.admin.delete("network", f"/ports/{port['id']}")
+        for _, path in self.addresses():
+            self.admin.delete("network", path)
 
-    def ports(self) -> list[Json]:
-        return self.admin.all("network", "/ports", project_id=self.project, description=self.mark)
+    def addresses(self) -> list[tuple[str, str]]:
+        """The kinds and paths of the marked floating IPs and ports."""
+        return [(kind, f"/{kind}s/{each['id']}") for kind in ("floatingip", "port")
+                for each in self.admin.all("network", f"/{kind}s", project_id=self.project, description=self.mark)]
 
 
 def clean_up(admin: Cloud, records: Records, lane: str) -> None:
@@ -127,7 +130,9 @@ class Restorer:
     def ports(self) -> list[str]:
         server = self.manifest["server"]
         groups = groups_for(self.tenant, server["groups"])
-        return [port_for(self.tenant, port, groups, self.place.mark) for port in server["ports"]]
+        has_original = self.admin.find("compute", f"/servers/{self.manifest['id']}") is not None
+        addresses = Addresses(self.admin, self.tenant, self.place.mark, has_original)
+        return [addresses.port(port, groups) for port in server["ports"]]
 
     def instance(self, name: str, ports: list[str], suffix: str) -> Json:
         """Leaves it stopped and locked. `suffix` is for the names of its volumes."""

@@ -3,7 +3,7 @@ import hashlib
 import json
 import math
 
-from cloud import Cloud, Refused
+from cloud import Cloud
 from disks import GIB
 from inventory import describe_group
 from settings import Failure, Json, log, until
@@ -105,29 +105,8 @@ def rules_of(group: Json, ids: dict[str, str]) -> set[str]:
     return {digest({name: ids.get(value, value) for name, value in rule.items()}) for rule in group["rules"]}
 
 
-def port_for(tenant: Cloud, port: Json, groups: dict[str, str], mark: str) -> str:
-    """With the old MAC and IP addresses, unless they are taken."""
-    network = network_for(tenant, port)
-    fields: Json = {"network_id": network, "description": mark}
-    if port["port_security_enabled"]:
-        fields["security_groups"] = [groups[each] for each in port["security_groups"]]
-    else:
-        fields["port_security_enabled"] = False
-    # SLAAC derives the address from the MAC, and Neutron refuses to be told.
-    fixed = [{"ip_address": each["ip_address"]} for each in port["addresses"]
-             if each["subnet"]["ipv6_address_mode"] in (None, "dhcpv6-stateful")]
-    for old in ({"mac_address": port["mac_address"], "fixed_ips": fixed}, {"fixed_ips": fixed}):
-        try:
-            return str(tenant.create("network", "/ports", {**fields, **old})["id"])
-        except Refused as refusal:
-            if refusal.status not in (400, 403, 409):
-                raise
-    new = tenant.create("network", "/ports", fields)
-    log(f"has a new address on {port['network']['name']}: {', '.join(ip['ip_address'] for ip in new['fixed_ips'])}")
-    return str(new["id"])
-
-
-def network_for(tenant: Cloud, port: Json) -> str:
+def network_for(tenant: Cloud, port: Json) -> Json:
+    """Always one that the project may use."""
     old, project = port["network"], tenant.me()[1]
     usable = [each for each in tenant.all("network", "/networks") if each["shared"] or each["project_id"] == project]
     same = [each for each in usable if each["id"] == old["id"]] or [
@@ -141,7 +120,7 @@ def network_for(tenant: Cloud, port: Json) -> str:
             given = {name: value for name, value in subnet.items() if value is not None or name == "gateway_ip"}
             tenant.create("network", "/subnets", {**given, "network_id": network["id"]})
         log(f"created the network {old['name']}, without a router")
-    return str(network["id"])
+    return network
 
 
 def digest(value: object) -> str:

@@ -8,12 +8,16 @@ from cloud import Refused
 from settings import Json
 
 ME = "scheduler"
-FILTERS = ("name", "project_id", "description", "device_id", "domain_id")
+FILTERS = ("name", "project_id", "description", "device_id", "domain_id", "network_id", "mac_address", "port_id",
+           "floating_network_id", "floating_ip_address")
+# What Neutron's policy keeps for an admin and the owner of the network.
+PRIVILEGED = ("mac_address", "fixed_ips", "port_security_enabled", "allowed_address_pairs")
 DEFAULTS: dict[str, Json] = {
     "servers": {"status": "ACTIVE", "OS-EXT-STS:task_state": None, "OS-EXT-SRV-ATTR:host": "cmp1", "locked": False},
     "volumes": {"status": "available", "encrypted": False, "os-vol-host-attr:host": "ctl1@rbd#rbd"},
-    "networks": {"shared": False, "subnets": []},
-    "ports": {"fixed_ips": [{"ip_address": "192.168.1.99"}]},
+    "networks": {"shared": False, "subnets": [], "port_security_enabled": True, "router:external": False},
+    "ports": {"device_id": "", "device_owner": "", "port_security_enabled": True, "allowed_address_pairs": []},
+    "floatingips": {"port_id": None, "router_id": None},
     "security-groups": {"security_group_rules": []},
     "flavors": {"OS-FLV-DISABLED:disabled": False},
     "images": {"status": "queued"},
@@ -66,24 +70,38 @@ class CloudModel:
         return copy.deepcopy(self.change(kind, self.of(kind)[rest[0]], method, rest, body))
 
     def list(self, kind: str, path: str) -> Json:
-        wanted = {name: value for name, value in parse_qsl(path.partition("?")[2]) if name in FILTERS}
+        query = dict(parse_qsl(path.partition("?")[2]))
+        wanted = {name: value for name, value in query.items() if name in FILTERS}
         found = [each for each in self.of(kind).values() if wanted.items() <= each.items()]
+        if "fixed_ips" in query:
+            found = [each for each in found if query["fixed_ips"].removeprefix("ip_address=") in addresses_of(each)]
         return {kind.replace("-", "_"): copy.deepcopy(found)}
 
     def create(self, kind: str, project: str | None, body: Json) -> Json:
         [(key, fields)] = [("", body)] if kind == "images" else body.items()
-        if kind == "ports" and any(each["network_id"] == fields["network_id"] and each["fixed_ips"] == fields.get(
-                "fixed_ips") for each in self.of("ports").values()):
-            raise Refused("the address is taken", 409)
+        if kind == "ports":
+            fields = self.checked_port(project, fields)
         boot = [each["boot_index"] for each in fields.get("block_device_mapping_v2", [])]
         if boot and boot.count(0) != 1:
             raise Refused("the boot sequence is not valid", 400)
-        made = self.add(kind, {**fields, "project_id": project, "user_id": ME})
+        made = self.add(kind, {"project_id": project, **fields, "user_id": ME})
         if kind == "security-group-rules":
             self.of("security-groups")[made["security_group_id"]]["security_group_rules"].append(made)
         if kind == "subnets":
             self.of("networks")[made["network_id"]]["subnets"].append(made["id"])
         return copy.deepcopy({key: made} if key else made)
+
+    def checked_port(self, project: str | None, fields: Json) -> Json:
+        if project not in (None, self.of("networks")[fields["network_id"]]["project_id"]) and fields.keys() & PRIVILEGED:
+            raise Refused("disallowed by policy", 403)
+        number = 100 + len(self.of("ports"))
+        port = {"mac_address": f"fa:16:3e:00:01:{number:x}", **fields,
+                "fixed_ips": [{"ip_address": f"192.168.1.{number}", "subnet_id": "s", **each}
+                              for each in fields.get("fixed_ips", [{}])]}
+        if any(each["network_id"] == port["network_id"] and addresses_of(each) & addresses_of(port)
+               for each in self.of("ports").values()):
+            raise Refused("the address is taken", 409)
+        return port
 
     def change(self, kind: str, found: Json, method: str, rest: Any, body: Any) -> Any:
         if rest[1:] == ["action"]:
@@ -99,3 +117,7 @@ class CloudModel:
         elif method == "PUT":
             found.update(*body.values())
         return found if kind == "images" else {kind[:-1]: found}
+
+
+def addresses_of(port: Json) -> set[str]:
+    return {port["mac_address"], *(each["ip_address"] for each in port["fixed_ips"])}
