@@ -54,11 +54,13 @@ def hold(host: HostSettings, request: Json) -> None:
             with guest.still(pause=len(found) > 1) as reached:
                 ceph.snapshot({disk["path"]: disk["layer"] for disk in found})
         answer({"method": "ceph", "disks": found, **reached})
-    elif guest.is_active:
+        return
+    for disk in found:
+        if not disk["open_as"] and not disk["volume"]:
+            disk["bytes"] = disks.size_of(disks.place_of_disk(host, disk))
+    if guest.is_active:
         hold_by_job(guest, found)
     else:
-        for disk in found:
-            disk["bytes"] = None if disk["volume"] else disks.size_of(disks.place_of_disk(host, disk))
         answer({"method": "files", "disks": found, "consistency": "stopped"})
 
 
@@ -66,11 +68,12 @@ def hold_by_job(guest: Guest, found: list[Json]) -> None:
     require_room()
     if has_backup_job(guest.uuid):
         raise Failure("libvirt is running another backup of it")
+    in_use = [disk for disk in found if disk["open_as"]]
     with guest.guarded("job") as mark:
         with guest.still(pause=False) as reached:
-            socket = guest.begin_job([disk["target"] for disk in found])
-        for disk in found:
-            disk["bytes"] = int(run("nbdinfo", "--size", export(socket, disk["target"])))
+            socket = guest.begin_job([disk["open_as"] for disk in in_use])
+        for disk in in_use:
+            disk["bytes"] = int(run("nbdinfo", "--size", export(socket, disk["open_as"])))
         answer({"method": "job", "disks": found, **reached})
         try:
             while not select.select([sys.stdin], [], [], 0.5)[0]:
@@ -99,11 +102,10 @@ def read_job(host: HostSettings, request: Json) -> None:
 def place(host: HostSettings, request: Json) -> disks.Place:
     if "stored_as" in request:
         return disks.place_of_volume(host, request)
-    guest = Guest(host, request["instance"])
-    if guest.is_active:
-        raise Failure("the instance was started")
-    for disk in guest.disks():
+    for disk in Guest(host, request["instance"]).disks():
         if disk["role"] == request["role"] != "volume":
+            if disk["open_as"]:
+                raise Failure("the instance was started")
             return disks.place_of_disk(host, disk)
     raise Failure(f"the instance has no {request['role']}")
 
@@ -141,6 +143,7 @@ def part(host: HostSettings, request: Json) -> None:
 
 VERBS: dict[str, Callable[[HostSettings, Json], object]] = {
     "hold": hold, "read-job": read_job, "read": read, "write": write, "life": life, "part": part,
+    "disks": lambda host, request: answer(Guest(host, request["instance"]).disks()),
     "find": lambda host, request: answer(bool(place(host, request))),
     "room": lambda host, request: answer(room_for(host, place(host, request).path)),
 }

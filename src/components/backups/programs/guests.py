@@ -39,10 +39,23 @@ class Guest:
     def has_agent(self) -> bool:
         return self.xml.find("devices/channel/target[@name='org.qemu.guest_agent.0'][@state='connected']") is not None
 
+    def directory(self) -> Path:
+        """Nova's directory of the instance."""
+        if (log := self.xml.find("devices/*/log[@file]")) is None:
+            raise Failure("the guest has no console log, by which its directory is found")
+        return Path(log.attrib["file"]).parent
+
+    def is_rescued(self) -> bool:
+        return any(disk["role"] == "disk.rescue" for disk in disks_in(self.xml, self.uuid))
+
     def disks(self) -> list[Json]:
-        """In the guest's order. Nova makes swap and the config drive anew."""
-        found = [describe(disk, self.uuid) for disk in self.xml.findall("devices/disk[source]")]
-        return [disk for disk in found if disk["role"] not in ("disk.swap", "disk.config")]
+        """In the guest's order. `open_as` is the target under which QEMU has the disk open now, if it has."""
+        present = own = disks_in(self.xml, self.uuid)
+        if self.is_rescued():
+            # A rescue system has the root disk under another name, and may lack the others.
+            own = disks_in(ElementTree.parse(self.directory() / "unrescue.xml").getroot(), self.uuid)
+        targets = {(disk["role"], disk["volume"]): disk["target"] for disk in present if self.is_active}
+        return [{**disk, "open_as": targets.get((disk["role"], disk["volume"]))} for disk in own]
 
     @contextmanager
     def still(self, pause: bool) -> Iterator[Json]:
@@ -119,6 +132,12 @@ class Guest:
         request.write_bytes(ElementTree.tostring(job))
         self.begin("job", "backup-begin", str(request))
         return socket
+
+
+def disks_in(domain: ElementTree.Element, uuid: str) -> list[Json]:
+    """Nova makes swap and the config drive anew."""
+    found = [describe(disk, uuid) for disk in domain.findall("devices/disk[source]")]
+    return [disk for disk in found if disk["role"] not in ("disk.swap", "disk.config")]
 
 
 def describe(disk: ElementTree.Element, uuid: str) -> Json:

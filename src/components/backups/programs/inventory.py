@@ -3,14 +3,18 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple
 from urllib.parse import quote
 
+from agents import Agents
 from cloud import STORES, Cloud, stored
-from settings import Json
+from settings import Failure, Json
 
 # Also the metadata with which an instance is excused from proofs.
 PROOF_PROJECT = "hastack-backup-proof"
+# Metadata that excludes an instance and its volumes, if it is "false".
+WANTED = "hastack-backup"
 # Metadata of what a restore has not finished.
 UNFINISHED = "hastack-restoring"
 DETACHED = ("available", "reserved")
+POWER_OFF = 4
 NOT_INHERITED = ("os_hash_", "os_hidden", "os_glance")
 
 
@@ -39,15 +43,18 @@ def take_inventory(cloud: Cloud, patterns: list[str]) -> Inventory:
                 and each["id"] != cloud.me()[1] and each["name"] != PROOF_PROJECT}
     every_volume = {each["id"]: each for each in cloud.all("volumev3", "/volumes/detail", all_tenants=1)}
     servers = [each for each in cloud.all("compute", "/servers/detail", all_tenants=1) if each["tenant_id"] in projects]
-    gaps = [unfinished(cloud, each) or instance_gap(each, every_volume) for each in servers]
+    gaps = [unfinished(cloud, each) or instance_gap(each, every_volume) or error_gap(cloud, each) for each in servers]
     subjects = [Subject("instance", each["id"], each["name"], projects[each["tenant_id"]], gap,
-                        provable=not gap and each["metadata"].get(PROOF_PROJECT, "").lower() != "false")
+                        provable=not gap and not declines(each, PROOF_PROJECT))
                 for each, gap in zip(servers, gaps)]
     included = {volume for server, subject in zip(servers, subjects) if not subject.not_covered
                 for volume in attached(server)}
+    excluded = {volume: f"its instance has the property {WANTED}=false" for server in servers
+                if declines(server, WANTED) for volume in attached(server)}
     volumes = [each for each in every_volume.values() if each["os-vol-tenant-attr:tenant_id"] in projects]
     subjects += [Subject("volume", each["id"], each["name"] or "", projects[each["os-vol-tenant-attr:tenant_id"]],
-                         unfinished(cloud, each) or volume_gap(each)) for each in volumes if each["id"] not in included]
+                         unfinished(cloud, each) or excluded.get(each["id"]) or volume_gap(each))
+                 for each in volumes if each["id"] not in included]
     return Inventory(subjects, {stored(each)["stored_as"] for each in volumes},
                      [pattern for pattern in patterns if not any(matches(each, pattern) for each in everyone)])
 
@@ -65,7 +72,19 @@ def attached(server: Json) -> dict[str, Json]:
     return {each["id"]: each for each in server.get("os-extended-volumes:volumes_attached", [])}
 
 
+def declines(server: Json, name: str) -> bool:
+    return str(server["metadata"].get(name)).lower() == "false"
+
+
+def is_stopped(server: Json) -> bool:
+    if server["status"] in ("VERIFY_RESIZE", "ERROR"):
+        return bool(server["OS-EXT-STS:power_state"] == POWER_OFF)
+    return bool(server["status"] == "SHUTOFF")
+
+
 def instance_gap(server: Json, volumes: dict[str, Json]) -> str:
+    if declines(server, WANTED):
+        return f"it has the property {WANTED}=false"
     if server["status"].startswith("SHELVED"):
         return "it is shelved: its root disk is an image"
     if server["status"] == "ERROR" and not server.get("OS-SRV-USG:launched_at"):
@@ -74,6 +93,21 @@ def instance_gap(server: Json, volumes: dict[str, Json]) -> str:
         return "it boots from an ISO image"
     if any(volumes[each]["encrypted"] for each in attached(server) if each in volumes):
         return "it has an encrypted volume"
+    return ""
+
+
+def error_gap(cloud: Cloud, server: Json) -> str:
+    """After a failed migration the guest usually runs on. Where it is gone, its volumes are backed up by themselves."""
+    if server["status"] != "ERROR":
+        return ""
+    if not (host := server["OS-EXT-SRV-ATTR:host"]):
+        return "it is in the state ERROR, and on no host"
+    try:
+        disks = Agents(cloud.settings).ask(host, "disks", {"instance": server["id"]})
+    except Failure as failure:
+        return f"it is in the state ERROR, and its guest cannot be read: {failure}"
+    if {disk["volume"] for disk in disks} - {None} != set(attached(server)):
+        return "it is in the state ERROR, and Nova and libvirt disagree about its volumes"
     return ""
 
 
@@ -108,7 +142,7 @@ def describe_server(cloud: Cloud, server: Json) -> Json:
         **{name: server[name] for name in ("flavor", "metadata", "tags", "description")},
         "hostname": server["OS-EXT-SRV-ATTR:hostname"],
         "root": (server["OS-EXT-SRV-ATTR:root_device_name"] or "").removeprefix("/dev/"),
-        "running": server["status"] != "SHUTOFF",
+        "running": not is_stopped(server),
         "config_drive": bool(server["config_drive"]),
         "properties": hardware(server["image"].get("properties", {})) if server["image"] else {},
         "key": key and {name: key[name] for name in ("name", "public_key", "type")},

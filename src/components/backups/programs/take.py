@@ -9,11 +9,11 @@ from catalog import FORMAT, LONGEST_CHAIN, Catalog, new_id, tags
 from ceph import PREFIX, Ceph, clone_of
 from cloud import Cloud, Refused, stored
 from disks import GIB
-from inventory import DETACHED, Subject, attached, describe_server, describe_volume
+from inventory import DETACHED, Subject, attached, describe_server, describe_volume, is_stopped
 from repository import Watch
 from settings import Failure, Json
 
-STEADY = ("ACTIVE", "SHUTOFF", "PAUSED", "SUSPENDED")
+STEADY = ("ACTIVE", "SHUTOFF", "PAUSED", "SUSPENDED", "VERIFY_RESIZE", "RESCUE", "ERROR")
 
 
 class Taker:
@@ -70,16 +70,16 @@ class Taker:
             def save(disk: Json) -> Json:
                 if held["method"] == "ceph":
                     return self.from_ceph(disk["path"], disk["layer"], is_volume=bool(disk["volume"]))
-                if held["method"] == "files" and disk["volume"]:
+                if not disk["open_as"] and disk["volume"]:
                     return self.from_cinder(volumes[disk["volume"]], disk["layer"], watch)
-                request = {"instance": uuid, "target": disk["target"], "role": disk["role"]}
-                command = self.agents.command(host, "read-job" if held["method"] == "job" else "read", request)
+                request = {"instance": uuid, "target": disk["open_as"] or disk["target"], "role": disk["role"]}
+                command = self.agents.command(host, "read-job" if disk["open_as"] else "read", request)
                 return self.save_whole(disk["layer"], disk["bytes"], command, watch)
 
             disks = [{**{name: disk[name] for name in ("role", "target", "bus", "device")}, **save(disk),
                       "volume": disk["volume"] and {**describe_volume(volumes[disk["volume"]]),
                                                     **attached(server)[disk["volume"]]}} for disk in held["disks"]]
-            if held["method"] == "files":
+            if held["method"] != "ceph" and not all(disk["open_as"] for disk in held["disks"]):
                 unchanged()
         # A suspended guest has not unmounted anything.
         consistency = "crash" if server["status"] == "SUSPENDED" else held["consistency"]
@@ -148,7 +148,7 @@ class Taker:
 
 def state_of_server(server: Json) -> object:
     # The time also reveals a start and a stop between two looks.
-    stopped = server["updated"] if server["status"] in ("SHUTOFF", "SUSPENDED") else None
+    stopped = server["updated"] if is_stopped(server) or server["status"] == "SUSPENDED" else None
     return (server["status"], server["OS-EXT-STS:task_state"], server["OS-EXT-SRV-ATTR:host"],
             sorted(attached(server)), stopped)
 
