@@ -14,6 +14,7 @@ from pathlib import Path
 
 import disks
 from ceph import Ceph
+from export import send_nbd
 from guests import Guest, has_backup_job, undo
 from room import room_for
 from settings import Failure, HostSettings, Json, read_host_settings, run
@@ -73,7 +74,7 @@ def hold_by_job(guest: Guest, found: list[Json]) -> None:
         with guest.still(pause=False) as reached:
             socket = guest.begin_job([disk["open_as"] for disk in in_use])
         for disk in in_use:
-            disk["bytes"] = int(run("nbdinfo", "--size", export(socket, disk["open_as"])))
+            disk["bytes"] = int(run("nbdinfo", "--size", uri(socket, disk["open_as"])))
         answer({"method": "job", "disks": found, **reached})
         try:
             while not select.select([sys.stdin], [], [], 0.5)[0]:
@@ -88,14 +89,14 @@ def require_room() -> None:
         raise Failure("less than 2 GiB are free in /var/lib/libvirt for the blocks that the guest overwrites")
 
 
-def export(socket: Path, target: str) -> str:
+def uri(socket: Path, target: str) -> str:
     return f"nbd+unix:///{target}?socket={socket}"
 
 
-def read_job(host: HostSettings, request: Json) -> None:
+def export_job(host: HostSettings, request: Json) -> None:
     number = Guest(host, request["instance"]).xml.get("id")
     for socket in Path("/var/lib/libvirt/qemu").glob(f"domain-{number}-*/backup.sock"):
-        os.execvp("nbdcopy", ["nbdcopy", export(socket, request["target"]), "-"])
+        return send_nbd(uri(socket, request["target"]), request["bytes"])
     raise Failure("the backup job has ended")
 
 
@@ -110,8 +111,8 @@ def place(host: HostSettings, request: Json) -> disks.Place:
     raise Failure(f"the instance has no {request['role']}")
 
 
-def read(host: HostSettings, request: Json) -> None:
-    os.execvp("nbdcopy", disks.reader(place(host, request)))
+def export(host: HostSettings, request: Json) -> None:
+    send_nbd(place(host, request), request["bytes"])
 
 
 def write(host: HostSettings, request: Json) -> None:
@@ -142,7 +143,7 @@ def part(host: HostSettings, request: Json) -> None:
 
 
 VERBS: dict[str, Callable[[HostSettings, Json], object]] = {
-    "hold": hold, "read-job": read_job, "read": read, "write": write, "life": life, "part": part,
+    "hold": hold, "export-job": export_job, "export": export, "write": write, "life": life, "part": part,
     "disks": lambda host, request: answer(Guest(host, request["instance"]).disks()),
     "find": lambda host, request: answer(bool(place(host, request))),
     "room": lambda host, request: answer(room_for(host, place(host, request).path)),
@@ -154,6 +155,8 @@ def main() -> None:
     for key, pattern in PATTERNS.items():
         if key in request and not re.fullmatch(pattern, request[key]):
             raise Failure(f"{key} is not valid")
+    if request["verb"] not in VERBS:
+        raise Failure("its agent is of another release than the scheduler; run `hastack apply`")
     os.environ["LC_ALL"] = "C.UTF-8"
     VERBS[request["verb"]](read_host_settings(Path(sys.argv[1])), request)
 

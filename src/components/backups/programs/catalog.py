@@ -1,8 +1,8 @@
-"""The repository's format, version 1: docs/reference/formats.md describes it.
+"""The repository's format, version 2: docs/reference/formats.md describes it.
 
-A disk is a chain of layers: one raw stream, then differences. Each layer is a restic snapshot, and so is the manifest,
+A disk is a chain of layers: all of it, then differences. Each layer is a restic snapshot, and so is the manifest,
 which is written last. Tags hold what listing and retention need. They never name restic's ids, which `restic copy`
-and `restic repair` change.
+and `restic repair` change. In version 1 the first layer was a raw stream; a chain can still begin with one.
 """
 import json
 import secrets
@@ -15,7 +15,8 @@ from urllib.parse import quote, unquote
 from repository import Repository
 from settings import Failure, Json
 
-FORMAT = 1
+FORMAT = 2
+KNOWN_FORMATS = ("1", "2")
 # After six differences a disk is read in full again.
 LONGEST_CHAIN = 7
 
@@ -33,6 +34,11 @@ class Entry(NamedTuple):
     def time(self) -> float:
         return datetime.fromisoformat(self.snapshot["time"]).timestamp()
 
+    @property
+    def is_difference(self) -> bool:
+        """Whether this layer is in the format of `rbd export-diff`, as all but the first of version 1 are."""
+        return str(self.snapshot["paths"][0]).endswith(".diff")
+
 
 def new_id() -> str:
     return f"{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}-{secrets.token_hex(3)}"
@@ -44,6 +50,8 @@ def tags(cloud: str, kind: str, pairs: Iterable[tuple[str, str]]) -> list[str]:
 
 
 class Catalog:
+    """The repository at one moment. No method changes this object, so threads can share it."""
+
     def __init__(self, repository: Repository, complete: bool = False) -> None:
         self.repository = repository
         entries = sorted(map(Entry, repository.snapshots(complete)), key=lambda entry: entry.time)
@@ -52,7 +60,7 @@ class Catalog:
         self.used = {layer for backup in self.backups for layer in backup.all("uses")}
 
     def chain(self, layer: str) -> list[str]:
-        """From the raw stream up to this layer; empty unless it is whole and belongs to a finished backup."""
+        """From the first layer up to this layer; empty unless it is whole and belongs to a finished backup."""
         chain = [layer]
         while chain[0] in self.layers and chain[0] in self.used:
             if not (parent := self.layers[chain[0]].tag("parent")):
@@ -61,7 +69,7 @@ class Catalog:
         return []
 
     def manifest(self, backup: Entry) -> Json:
-        if backup.tag("format") != str(FORMAT):
+        if backup.tag("format") not in KNOWN_FORMATS:
             raise Failure(f"backup {backup.tag('backup')} has format {backup.tag('format')}: it needs a newer hastack")
         manifest: Json = json.loads(self.repository.text(backup.snapshot))
         for disk in manifest["disks"]:
@@ -76,7 +84,7 @@ class Catalog:
 
         restic's policy counts only periods with a backup, so failures never push out the last one.
         """
-        kinds = [f"--tag=hastack,format={FORMAT},cloud={quote(cloud, safe='')},kind={kind}"
+        kinds = [f"--tag=hastack,format={version},cloud={quote(cloud, safe='')},kind={kind}" for version in KNOWN_FORMATS
                  for cloud in clouds for kind in ("instance", "volume", "control-plane")]
         # Counted back from a subject's newest backup, so it covers at least as many hours before now.
         policy = [f"--keep-within={count}h" if period == "hours" else f"--keep-{period}={count}"
@@ -88,7 +96,7 @@ class Catalog:
         gone = [each for each in self.backups if each.snapshot["id"] in old and each.tag("backup") not in proven]
         used = {layer for backup in self.backups if backup not in gone for layer in backup.all("uses")}
         unused = [entry for layer, entry in self.layers.items()
-                  if layer not in used and entry.tag("cloud") in clouds and entry.tag("format") == str(FORMAT)]
+                  if layer not in used and entry.tag("cloud") in clouds and entry.tag("format") in KNOWN_FORMATS]
         return gone, unused
 
     def remove(self, gone: list[Entry], unused: list[Entry]) -> None:

@@ -2,15 +2,17 @@
 
 Nova cannot remove a disk that has a foreign snapshot, and a rebuild would then keep the old contents. So the snapshot
 of such a disk is replaced by a clone at once, and the pool lets a removed parent wait in the trash.
-A volume keeps one snapshot, from which the next backup reads the changes. Cinder moves it to the trash with the volume.
+The clone keeps the snapshot alive in the trash namespace, where it blocks nothing. A volume keeps an ordinary snapshot,
+which Cinder moves to the trash with the volume. From either, the next backup reads the changes.
 Manual: https://docs.ceph.com/en/reef/man/8/rbd/
 """
 import json
 import re
+import sys
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from settings import Failure, HostSettings, run
+from settings import PROGRAMS, Failure, HostSettings, run
 
 # The name of a layer (catalog.py) follows. Nothing else is ever removed.
 PREFIX = "hastack-backup-"
@@ -70,13 +72,19 @@ class Ceph:
     def size(self, source: str) -> int:
         return int(self.read("info", source)["size"])
 
-    def export(self, source: str, since: str | None) -> list[str]:
-        """A command. Never --whole-object, which has produced wrong restores (Benji, issue 136)."""
-        how = ["export"] if since is None else ["export-diff", f"--from-snap={PREFIX}{since}"]
-        return [*self.command, *how, "--no-progress", source, "-"]
+    def sizes(self, image: str) -> dict[str, int]:
+        """By layer, oldest first, of its snapshots and of those that clones have replaced."""
+        names = {each.get("namespace", {}).get("original_name", each["name"]): each["size"]
+                 for each in self.read("snap", "ls", "--all", image)}
+        return {name.removeprefix(PREFIX): size for name, size in names.items() if OURS.fullmatch(name)}
+
+    def export(self, source: str, layer: str, since: str | None) -> list[str]:
+        """A command. `source` is a volume, or the clone of a root disk."""
+        return [sys.executable, "-B", str(PROGRAMS / "export_rbd.py"), str(self.host.directory), source, layer,
+                *([since] if since else [])]
 
     def sweep(self, bases: set[str], volumes: set[str]) -> list[str]:
-        """Removes clones, and every snapshot but the newest of `bases` on each of `volumes`. Returns the errors."""
+        """Keeps the clones of `bases`, and the newest snapshot of `bases` on each of `volumes`. Returns the errors."""
         errors = []
         for pool in {*self.host.disk_pools, self.host.volume_pool} - {""}:
             if pool in self.host.disk_pools:
@@ -84,7 +92,7 @@ class Ceph:
             # One listing has the snapshots of all images.
             listed = json.loads(self.rbd("ls", "--long", "--format=json", pool, seconds=600))
             ours = {each["image"] for each in listed if OURS.fullmatch(each.get("snapshot", each["image"]))}
-            for name in ours:
+            for name in ours - {PREFIX + layer for layer in bases}:
                 try:
                     self.sweep_image(f"{pool}/{name}", bases if f"{pool}/{name}" in volumes else set())
                 except Failure as failure:

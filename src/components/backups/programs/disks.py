@@ -54,11 +54,11 @@ def place_of_volume(host: HostSettings, volume: Json) -> Place:
 
 
 def reader(place: Place) -> list[str]:
-    """A command. It takes no lock, so that the owner can start the instance meanwhile."""
+    """An NBD server. It takes no lock, so that the owner can start the instance meanwhile."""
     driver = "host_device" if place.path.startswith("/dev/") else "file"
     image = {"driver": place.format, "force-share": True, "file": {"driver": driver, "filename": place.path}}
     name = place.path if place.path.startswith("rbd:") else f"json:{json.dumps(image)}"
-    return ["nbdcopy", "--", "[", "qemu-nbd", "--read-only", f"--format={place.format}", name, "]", "-"]
+    return ["qemu-nbd", "--read-only", f"--format={place.format}", name]
 
 
 def size_of(place: Place) -> int:
@@ -67,7 +67,7 @@ def size_of(place: Place) -> int:
 
 
 def write(place: Place, stream: IO[bytes], is_difference: bool) -> None:
-    """A full stream defines the whole disk: what it does not reach is zeroed."""
+    """`is_difference` is that of the layer's catalog.Entry. Otherwise the stream is raw, and the rest is zeroed."""
     import nbd
 
     disk: Any = nbd.NBD()
@@ -78,6 +78,9 @@ def write(place: Place, stream: IO[bytes], is_difference: bool) -> None:
         for offset, length, data in difference(stream) if is_difference else whole(stream, size):
             if offset + length > size:
                 raise Failure(f"the backup is larger than the new disk of {size} bytes")
+            if data is None and place.path.startswith("/dev/"):
+                zero_device(disk, offset, length)
+                continue
             pending.append(disk.aio_zero(length, offset) if data is None else disk.aio_pwrite(data, offset))
             complete(disk, pending, IN_FLIGHT)
         complete(disk, pending, 0)
@@ -85,6 +88,13 @@ def write(place: Place, stream: IO[bytes], is_difference: bool) -> None:
         disk.shutdown()
     except nbd.Error as error:
         raise Failure(f"{place.path.split(':id=')[0]} could not be written: {error.string}") from None
+
+
+def zero_device(disk: Any, offset: int, length: int) -> None:
+    """A thin logical volume does not tell what it has allocated, and zeros would allocate all of it."""
+    for start in range(offset, offset + length, PIECE):
+        if not ZEROS.startswith(data := disk.pread(min(PIECE, offset + length - start), start)):
+            disk.zero(len(data), start)
 
 
 def complete(disk: Any, pending: list[int], leave: int) -> None:
@@ -111,7 +121,7 @@ def zeros(start: int, end: int) -> Iterator[Extent]:
 
 
 def difference(stream: IO[bytes]) -> Iterator[Extent]:
-    """The output of `rbd export-diff`."""
+    """The output of `rbd export-diff` or export.py."""
     def exactly(count: int) -> bytes:
         if len(data := stream.read(count)) != count:
             raise Failure("the incremental backup ends early")

@@ -218,9 +218,9 @@ class Restorer:
     def fill(self, disk: Json, host: str, request: Json) -> None:
         name = disk["volume"] and (disk["volume"]["name"] or disk["volume"]["id"]) or disk["role"]
         log(f"writing {name}, {disk['bytes'] / GIB:.3g} GiB")
-        for index, layer in enumerate(disk["layers"]):
-            command = self.agents.command(host, "write", {**request, "is_difference": index > 0})
-            self.catalog.repository.send(self.catalog.layers[layer].snapshot, command)
+        for layer in (self.catalog.layers[each] for each in disk["layers"]):
+            command = self.agents.command(host, "write", {**request, "is_difference": layer.is_difference})
+            self.catalog.repository.send(layer.snapshot, command)
 
 
 def mapping(disk: Json, volume: str | None, is_root: bool) -> Json:

@@ -1,8 +1,11 @@
 """Backs up one instance or volume: its layers, then its manifest."""
 import json
 import tempfile
+import time
+import zlib
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 
 from agents import Agents
 from catalog import FORMAT, LONGEST_CHAIN, Catalog, new_id, tags
@@ -14,6 +17,7 @@ from repository import Watch
 from settings import Failure, Json
 
 STEADY = ("ACTIVE", "SHUTOFF", "PAUSED", "SUSPENDED", "VERIFY_RESIZE", "RESCUE", "ERROR")
+DAY = 86400
 
 
 class Taker:
@@ -24,8 +28,8 @@ class Taker:
         self.agents, self.ceph = Agents(cloud.settings), Ceph(cloud.settings.host)
         self.id = new_id()
         self.stored_bytes = 0
-        # Snapshots that the new ones replace, once the manifest is there.
-        self.superseded: list[tuple[str, str]] = []
+        # Each removes a snapshot or clone that a new one replaces, once the manifest is there.
+        self.superseded: list[Callable[[], None]] = []
 
     def take(self, subject: Subject) -> Json:
         content = self.instance(subject.id) if subject.kind == "instance" else self.volume(subject.id)
@@ -44,10 +48,10 @@ class Taker:
             file.flush()
             self.catalog.repository.save(f"{subject.id}.json", tags(self.cloud_id, subject.kind, pairs),
                                          ["cat", file.name])
-        for layer, image in self.superseded:
+        for remove in self.superseded:
             # The sweep tries again.
             with suppress(Failure):
-                self.ceph.remove_snapshot(layer, image)
+                remove()
         return manifest
 
     def instance(self, uuid: str) -> Json:
@@ -69,12 +73,13 @@ class Taker:
 
             def save(disk: Json) -> Json:
                 if held["method"] == "ceph":
-                    return self.from_ceph(disk["path"], disk["layer"], is_volume=bool(disk["volume"]))
+                    return self.from_ceph(disk["path"], disk["layer"], volumes.get(disk["volume"]))
                 if not disk["open_as"] and disk["volume"]:
                     return self.from_cinder(volumes[disk["volume"]], disk["layer"], watch)
-                request = {"instance": uuid, "target": disk["open_as"] or disk["target"], "role": disk["role"]}
-                command = self.agents.command(host, "read-job" if disk["open_as"] else "read", request)
-                return self.save_whole(disk["layer"], disk["bytes"], command, watch)
+                request = {"instance": uuid, "target": disk["open_as"] or disk["target"], "role": disk["role"],
+                           "bytes": disk["bytes"]}
+                command = self.agents.command(host, "export-job" if disk["open_as"] else "export", request)
+                return self.save_layer([disk["layer"]], disk["bytes"], command, watch)
 
             disks = [{**{name: disk[name] for name in ("role", "target", "bus", "device")}, **save(disk),
                       "volume": disk["volume"] and {**describe_volume(volumes[disk["volume"]]),
@@ -94,7 +99,7 @@ class Taker:
         if place["store"] == "rbd":
             image = f"{self.cloud.settings.host.volume_pool}/{place['stored_as']}"
             self.ceph.snapshot({image: layer})
-            saved = self.from_ceph(image, layer, is_volume=True)
+            saved = self.from_ceph(image, layer, volume)
         else:
             unchanged = self.comparer("volumev3", f"/volumes/{uuid}", state_of_volume, volume)
 
@@ -116,34 +121,42 @@ class Taker:
         return unchanged
 
     def from_cinder(self, volume: Json, layer: str, watch: Watch) -> Json:
-        place = stored(volume)
-        command = self.agents.command(self.agents.host_of_volume(place), "read", place)
-        return self.save_whole(layer, volume["size"] * GIB, command, watch)
+        place, size = stored(volume), volume["size"] * GIB
+        command = self.agents.command(self.agents.host_of_volume(place), "export", {**place, "bytes": size})
+        return self.save_layer([layer], size, command, watch)
 
-    def from_ceph(self, image: str, layer: str, is_volume: bool) -> Json:
-        source = f"{image}@{PREFIX}{layer}" if is_volume else clone_of(image, layer)
-        size = self.ceph.size(source)
-        if not is_volume:
-            saved = self.save_whole(layer, size, self.ceph.export(source, None))
-            self.ceph.remove_clone(source)
-            return saved
-        earlier = [each for each in self.ceph.layers(image) if each != layer]
-        self.superseded += [(each, image) for each in earlier]
-        chain: list[str] = next(filter(None, map(self.catalog.chain, reversed(earlier))), [])
-        if self.full or not 0 < len(chain) < LONGEST_CHAIN:
-            return self.save_whole(layer, size, self.ceph.export(source, None))
-        self.save(f"{layer}.diff", [("layer", layer), ("parent", chain[-1])], self.ceph.export(source, chain[-1]))
-        return {"bytes": size, "layers": [*chain, layer]}
+    def from_ceph(self, image: str, layer: str, volume: Json | None) -> Json:
+        """A base is a snapshot of this very image, so a disk that was rebuilt under the same name has none."""
+        source = image if volume else clone_of(image, layer)
+        sizes = self.ceph.sizes(image)
+        # A root disk may have been rebuilt since its snapshot.
+        size = sizes.pop(layer, None) or self.ceph.size(f"{image}@{PREFIX}{layer}" if volume else source)
+        if not volume:
+            self.superseded += [partial(self.ceph.remove_clone, clone_of(image, each)) for each in sizes]
+        # The backup of its other instance builds on them too. The sweep removes them.
+        elif not volume.get("multiattach"):
+            self.superseded += [partial(self.ceph.remove_snapshot, each, image) for each in sizes]
+        chain: list[str] = next(filter(None, map(self.catalog.chain, reversed(sizes))), [])
+        # A reverted resize shrinks a disk, and the earlier layers would not fit into the restored one.
+        if self.full or chain and (sizes[chain[-1]] > size or self.has_ended(chain, image)):
+            chain = []
+        return self.save_layer([*chain, layer], size, self.ceph.export(source, layer, chain[-1] if chain else None))
 
-    def save_whole(self, layer: str, size: int, command: list[str], watch: Watch | None = None) -> Json:
-        if (read := self.save(f"{layer}.raw", [("layer", layer)], command, watch)) != size:
-            raise Failure(f"{read} bytes were read of a disk of {size}")
-        return {"bytes": size, "layers": [layer]}
+    def has_ended(self, chain: list[str], image: str) -> bool:
+        """Each disk has a weekday of its own for that, or all would be read in full in the same night."""
+        begun, now = ((seconds // DAY + zlib.crc32(image.encode())) // 7
+                      for seconds in (self.catalog.layers[chain[0]].time, time.time()))
+        return len(chain) >= LONGEST_CHAIN or begun < now
 
-    def save(self, name: str, pairs: list[tuple[str, str]], command: list[str], watch: Watch | None = None) -> int:
+    def save_layer(self, layers: list[str], size: int, command: list[str], watch: Watch | None = None) -> Json:
+        """Stores the last of `layers`."""
+        self.save(f"{layers[-1]}.diff", [("layer", layers[-1]), *(("parent", each) for each in layers[-2:-1])],
+                  command, watch)
+        return {"bytes": size, "layers": layers}
+
+    def save(self, name: str, pairs: list[tuple[str, str]], command: list[str], watch: Watch | None = None) -> None:
         summary = self.catalog.repository.save(name, tags(self.cloud_id, "layer", pairs), command, watch)
         self.stored_bytes += summary["data_added_packed"]
-        return int(summary["total_bytes_processed"])
 
 
 def state_of_server(server: Json) -> object:

@@ -1,9 +1,14 @@
 """Incremental backups, on a Ceph of one OSD."""
 import random
+import subprocess
+import time
+from unittest.mock import patch
 
+import take
 from bench import MIB, Bench, digest, figure, scribble, succeeds
 from catalog import new_id
 from ceph import PREFIX, Ceph, clone_of
+from cloud import Cloud
 from one_osd import HOST, rbd, start_ceph
 from settings import Json, run, until
 
@@ -70,6 +75,48 @@ class CephTest(Bench):
         self.assertEqual(lengths, [1, 2, 3, 4, 5, 6, 7, 8, 2])
         self.assert_same(f"rbd:{image}", "raw", self.manifests(volume["id"])[-1]["disks"][0])
 
+    def test_a_chain_ends_on_one_day_of_the_week(self) -> None:
+        volume, image = self.volume()
+        self.back_up()
+        taker, now = take.Taker(Cloud(self.settings), self.catalog(), "cloud", False), time.time()
+        chain = self.manifests(volume["id"])[0]["disks"][0]["layers"]
+        ended = []
+        for day in range(8):
+            with patch("time.time", return_value=now + day * take.DAY):
+                ended.append(sum(taker.has_ended(chain, f"volumes/{number}") for number in range(700)))
+        self.assertEqual((ended[0], ended[-1]), (0, 700))
+        self.assertLess(max(after - before for before, after in zip(ended, ended[1:])), 150)
+
+    def test_a_chain_goes_on_from_a_raw_layer_of_format_1(self) -> None:
+        volume, image = self.volume(cloned=True)
+
+        def as_before(taker: take.Taker, image: str, layer: str, _: object) -> Json:
+            taker.save(f"{layer}.raw", [("layer", layer)], ["rbd", "export", "--no-progress", image, "-"])
+            return {"bytes": 64 * MIB, "layers": [layer]}
+
+        # A guest can write this.
+        (self.directory / "header").write_bytes(b"rbd diff v1\ne".ljust(512))
+        run("qemu-io", "-f", "raw", "-c", f"write -s {self.directory}/header 0 512", f"rbd:{image}")
+        with patch("catalog.FORMAT", 1), patch("take.FORMAT", 1), patch.object(take.Taker, "from_ceph", as_before):
+            self.assertEqual(self.back_up(), [])
+        self.assert_same(f"rbd:{image}", "raw", self.manifests(volume["id"])[0]["disks"][0])
+        scribble(f"rbd:{image}", "raw", 50 * MIB, 4096)
+        self.assertEqual(self.back_up(keep={"last": 1}), [])
+        [manifest] = self.manifests(volume["id"])
+        self.assertEqual(len(manifest["disks"][0]["layers"]), 2)
+        self.assert_same(f"rbd:{image}", "raw", manifest["disks"][0])
+
+    def test_a_snapshot_that_vanishes_fails_its_export(self) -> None:
+        ceph, layer = Ceph(self.settings.host), f"{new_id()}.0"
+        _, image = self.volume(cloned=True)
+        ceph.snapshot({image: layer})
+        with subprocess.Popen(ceph.export(image, layer, None), stdout=subprocess.PIPE, stderr=subprocess.PIPE) as export:
+            assert export.stdout is not None
+            export.stdout.read(MIB)
+            ceph.remove_snapshot(layer, image)
+            self.assertIn(b"is gone", export.communicate()[1])
+        self.assertEqual(export.returncode, 1)
+
     def test_a_killed_run_leaves_nothing_after_the_next(self) -> None:
         volume, image = self.volume(mib=150)
         self.back_up()
@@ -97,7 +144,7 @@ class CephTest(Bench):
         # Nova's rebuild, in the middle of a backup.
         run(*ceph.command, "rm", "vms/a_disk")
         rbd("create", "--size=64M", "vms/a_disk")
-        self.assertEqual(digest(*ceph.export(clone_of("vms/a_disk", layer), None)), before)
+        self.assertEqual(digest("rbd", "export", "--no-progress", clone_of("vms/a_disk", layer), "-"), before)
         # What Cinder does with a volume that it cannot remove, and something that is not ours.
         self.assertFalse(succeeds("rbd", "rm", image))
         rbd("trash", "mv", image)
@@ -105,5 +152,6 @@ class CephTest(Bench):
         rbd("create", "--size=1M", "volumes/theirs")
         rbd("trash", "mv", "volumes/theirs")
         self.assertEqual(self.back_up(), [])
+        self.addCleanup(rbd, "rm", "vms/a_disk")
         self.assertEqual((rbd("ls", "vms"), rbd("trash", "ls", "--all", "vms")), ("a_disk\n", ""))
         self.assertEqual(rbd("trash", "ls", "--all", "volumes").split()[1::2], ["theirs"])

@@ -6,9 +6,10 @@ import uuid
 from pathlib import Path
 
 from agents import Agents
-from bench import MIB, ROOT, Bench, cpu_seconds, figure, scribble, start, stop, succeeds
+from bench import MIB, ROOT, Bench, cpu_seconds, figure, scribble
 from catalog import new_id
 from guests import Guest, virsh
+from one_libvirt import ON_CEPH, define_ceph_secret, start_libvirt
 from one_osd import HOST, rbd, start_ceph
 from settings import Failure, Json, run, until
 
@@ -24,13 +25,6 @@ DOMAIN = f"""<domain type='qemu'><name>instance-1</name><uuid>{UUID}</uuid><memo
 <serial type='null'/><video><model type='vga'/></video>
 <channel type='unix'><target type='virtio' name='org.qemu.guest_agent.0'/></channel>
 </devices></domain>"""
-ON_CEPH = f"""<disk type='network'><driver type='raw' cache='writeback' discard='unmap'/>
-<source protocol='rbd' name='%s'><host name='127.0.0.1' port='3300'/></source><target dev='%s' bus='virtio'/>
-<auth username='nova'><secret type='ceph' uuid='{UUID}'/></auth>%s</disk>"""
-QEMU_CONF = 'user = "root"\ngroup = "root"\nsecurity_driver = "none"\nstdio_handler = "file"\nnamespaces = []\n' \
-    "cgroup_controllers = []\nremember_owner = 0\n"
-# There is no systemd in the test's namespaces. Like a unit, the guard gets a session of its own.
-SYSTEMD_RUN = '#!/bin/sh\nwhile [ "${1#--}" != "$1" ]; do shift; done\nsetsid -f "$@" </dev/null >/dev/null 2>&1\n'
 
 
 def is_frozen() -> bool:
@@ -66,12 +60,7 @@ class GuestsTest(Bench):
     @classmethod
     def setUpClass(cls) -> None:
         super().setUpClass()
-        (ROOT / "systemd-run").write_text(SYSTEMD_RUN)
-        (ROOT / "systemd-run").chmod(0o755)
-        os.environ["PATH"] = f"{ROOT}:{os.environ['PATH']}"
-        Path("/etc/libvirt/qemu.conf").write_text(QEMU_CONF)
-        Path("/etc/libvirt/libvirtd.conf").write_text('auth_unix_rw = "none"\n')
-        cls.addClassCleanup(stop, start("libvirtd", ready=lambda: succeeds("virsh", "list")))
+        start_libvirt()
         run("qemu-img", "create", "-f", "qcow2", "-F", "qcow2", "-b", os.environ["GUEST"], f"{ROOT}/disk.swap")
         run("qemu-img", "create", "-f", "qcow2", LOCAL, "64M")
         run("qemu-img", "create", "-f", "raw", f"{ROOT}/volume", "1G")
@@ -195,10 +184,7 @@ class GuestsTest(Bench):
         self.instance("ACTIVE")
         self.api.objects["volumes"][VOLUME]["os-vol-host-attr:host"] = "here@rbd#rbd"
         request = self.directory / "request"
-        request.write_text(f"<secret><uuid>{UUID}</uuid><usage type='ceph'><name>nova</name></usage></secret>")
-        virsh("secret-define", str(request))
-        request.write_text(run("ceph", "auth", "get-key", "client.nova"))
-        virsh("secret-set-value", UUID, f"--file={request}")
+        define_ceph_secret()
         # Saves a second boot. The changes last until the guest stops.
         for target in ("vdb", "vdc"):
             virsh("detach-disk", UUID, target, "--live")
@@ -210,7 +196,7 @@ class GuestsTest(Bench):
             virsh("attach-device", UUID, str(request), "--live")
             in_guest(f"until [ -b /dev/{target} ]; do sleep 1; done")
         self.assert_flushed("ceph")
-        self.assertEqual([len(disk["layers"]) for disk in self.manifests(UUID)[-1]["disks"]], [1, 2])
+        self.assertEqual([len(disk["layers"]) for disk in self.manifests(UUID)[-1]["disks"]], [2, 2])
         self.assertEqual(rbd("snap", "ls", root), "")
 
     def test_8_a_stopped_instance_equals_its_backup(self) -> None:

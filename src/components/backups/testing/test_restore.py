@@ -52,7 +52,7 @@ class World:
         self.rows: dict[str, Json] = {}
         self.written: list[str] = []
         self.backups, self.repository = [BACKUP], self
-        self.layers = {name: SimpleNamespace(snapshot=name) for name in "abcd"}
+        self.layers = {name: SimpleNamespace(snapshot=name, is_difference=True) for name in "abcd"}
         self.settings: Any = SimpleNamespace(host=SimpleNamespace(name="ctl1", directory=SimpleNamespace()),
                                              endpoints=("identity", "compute", "volumev3", "network", "image"))
 
