@@ -18,6 +18,7 @@ from export import send_nbd
 from guests import Guest, has_backup_job, undo
 from room import room_for
 from settings import Failure, HostSettings, Json, read_host_settings, run
+from variables import saved_variables, stage_variables
 
 UUID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 PATTERNS = {"instance": UUID, "network": UUID, "stored_as": f"volume-{UUID}", "backup": r"[0-9TZa-f-]+",
@@ -42,6 +43,7 @@ def hold(host: HostSettings, request: Json) -> None:
     take_normal_priority()
     guest = Guest(host, request["instance"])
     found: list[Json] = [{**disk, "layer": f"{request['backup']}.{n}"} for n, disk in enumerate(guest.disks())]
+    contents = {"disks": found, "variables": saved_variables(guest)}
     pools = [*host.disk_pools, host.volume_pool]
     if all(disk["protocol"] == "rbd" and disk["path"].split("/")[0] in pools for disk in found):
         ceph = Ceph(host)
@@ -54,28 +56,28 @@ def hold(host: HostSettings, request: Json) -> None:
                     afterwards.callback(ceph.detach, disk["path"], disk["layer"])
             with guest.still(pause=len(found) > 1) as reached:
                 ceph.snapshot({disk["path"]: disk["layer"] for disk in found})
-        answer({"method": "ceph", "disks": found, **reached})
+        answer({"method": "ceph", **contents, **reached})
         return
     for disk in found:
         if not disk["open_as"] and not disk["volume"]:
             disk["bytes"] = disks.size_of(disks.place_of_disk(host, disk))
     if guest.is_active:
-        hold_by_job(guest, found)
+        hold_by_job(guest, contents)
     else:
-        answer({"method": "files", "disks": found, "consistency": "stopped"})
+        answer({"method": "files", **contents, "consistency": "stopped"})
 
 
-def hold_by_job(guest: Guest, found: list[Json]) -> None:
+def hold_by_job(guest: Guest, contents: Json) -> None:
     require_room()
     if has_backup_job(guest.uuid):
         raise Failure("libvirt is running another backup of it")
-    in_use = [disk for disk in found if disk["open_as"]]
+    in_use = [disk for disk in contents["disks"] if disk["open_as"]]
     with guest.guarded("job") as mark:
         with guest.still(pause=False) as reached:
             socket = guest.begin_job([disk["open_as"] for disk in in_use])
         for disk in in_use:
             disk["bytes"] = int(run("nbdinfo", "--size", uri(socket, disk["open_as"])))
-        answer({"method": "job", "disks": found, **reached})
+        answer({"method": "job", **contents, **reached})
         try:
             while not select.select([sys.stdin], [], [], 0.5)[0]:
                 require_room()
@@ -145,6 +147,7 @@ def part(host: HostSettings, request: Json) -> None:
 VERBS: dict[str, Callable[[HostSettings, Json], object]] = {
     "hold": hold, "export-job": export_job, "export": export, "write": write, "life": life, "part": part,
     "disks": lambda host, request: answer(Guest(host, request["instance"]).disks()),
+    "stage": lambda host, request: answer(stage_variables(Guest(host, request["instance"]), sys.stdin.read())),
     "find": lambda host, request: answer(bool(place(host, request))),
     "room": lambda host, request: answer(room_for(host, place(host, request).path)),
 }

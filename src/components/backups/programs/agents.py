@@ -33,6 +33,17 @@ class Agents:
     def ask(self, host: str, verb: str, request: Json) -> Any:
         return json.loads(self.text(host, verb, request))
 
+    def give(self, host: str, verb: str, request: Json, text: str) -> Any:
+        """Like ask(), with standard input for what is secret or large."""
+        try:
+            done = subprocess.run(self.command(host, verb, request), input=text, capture_output=True, text=True,
+                                  timeout=120)
+        except subprocess.TimeoutExpired:
+            raise Failure(f"{host}: no answer in 120 s") from None
+        if done.returncode != 0:
+            raise Failure(f"{host}: {last_line(done.stderr)}")
+        return json.loads(done.stdout)
+
     @contextmanager
     def holding(self, host: str, request: Json) -> Iterator[tuple[Json, Callable[[], None]]]:
         """Yields the answer to `hold`, and a check that fails with the agent's reason if it has given up."""

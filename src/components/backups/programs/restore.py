@@ -149,6 +149,9 @@ class Restorer:
                 self.fill_volume(disk, volume)
             else:
                 self.fill(disk, server["OS-EXT-SRV-ATTR:host"], {"instance": server["id"], "role": disk["role"]})
+        if variables := self.manifest.get("uefiVariables"):
+            if not self.agents.give(server["OS-EXT-SRV-ATTR:host"], "stage", {"instance": server["id"]}, variables):
+                log("left out the UEFI variables: the new instance has other firmware")
         if state_of(self.admin.show("compute", path)) != state_of(server):
             raise Failure("the new instance was changed while its disks were written")
         return server

@@ -89,7 +89,7 @@ class Taker:
         # A suspended guest has not unmounted anything.
         consistency = "crash" if server["status"] == "SUSPENDED" else held["consistency"]
         return {"consistency": consistency, "note": held.get("note"), "heldSeconds": held.get("heldSeconds"),
-                "disks": disks, "server": described}
+                "disks": disks, "server": described, "uefiVariables": held["variables"]}
 
     def volume(self, uuid: str) -> Json:
         volume = self.cloud.show("volumev3", f"/volumes/{uuid}")

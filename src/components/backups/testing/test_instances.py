@@ -2,6 +2,7 @@
 import os
 import random
 import re
+import shutil
 import subprocess
 import sys
 import uuid
@@ -9,6 +10,7 @@ from pathlib import Path
 
 import disks
 import report
+from agents import Agents
 from bench import MIB, Bench, digest, scribble, succeeds
 from ceph import PREFIX, Ceph, clone_of
 from guests import virsh
@@ -206,6 +208,28 @@ class StatesTest(Instances):
                                        for whose in ("it", "its instance")])
         self.assertEqual([len(self.manifests(each)) for each in (self.uuid, volume["id"])], [1, 1])
         self.assertEqual(rbd("snap", "ls", image.removeprefix("rbd:")), "")
+
+    def test_uefi_variables_are_there_at_the_first_start(self) -> None:
+        """Of the firmware only the sizes are real: the guests stay paused."""
+        for name, size in (("code", 3568), ("template", 528), ("other", 128)):
+            (self.directory / name).write_bytes(b"\xff" * 1024 * size)
+        firmware = f"<loader readonly='yes' type='pflash'>{self.directory}/code</loader>" \
+            f"<nvram template='{self.directory}/%s'/>"
+        devices, nvram = self.local("disk", "vda"), Path("/var/lib/libvirt/qemu/nvram/instance-1_VARS.fd")
+        self.boot(devices, firmware % "template")
+        nvram.write_bytes(variables := random.randbytes(528 << 10))
+        self.instance("ACTIVE", [])
+        saved = self.backed_up()["uefiVariables"]
+        # Like `apply`, after libvirtd has started.
+        Path("/etc/libvirt/hooks/qemu.d").mkdir(parents=True, exist_ok=True)
+        Path(shutil.copy(Path(__file__).parents[1] / "uefi-hook.sh", "/etc/libvirt/hooks/qemu.d")).chmod(0o755)
+        for template, fits in (("other", False), ("template", True)):
+            self.boot(devices, firmware % template)
+            virsh("destroy", self.uuid)
+            self.assertEqual(Agents(self.settings).give("here", "stage", {"instance": self.uuid}, saved), fits)
+        for is_first in (True, False):
+            self.boot(devices, firmware % "template")
+            self.assertEqual(nvram.read_bytes() == variables, is_first)
 
     def test_a_device_is_zeroed_only_where_it_has_data(self) -> None:
         _, path = self.file_volume()

@@ -158,6 +158,14 @@ class RestoreTest(unittest.TestCase):
         [made] = world.restore("instance", "web")["restored"]
         self.assertEqual((made["name"], world.model.of("servers")[made["id"]]["status"]), ("web-restored", "SHUTOFF"))
 
+    def test_uefi_variables_are_staged_before_the_start(self) -> None:
+        world = World()
+        with patch.dict(MANIFEST, uefiVariables="saved"), \
+                patch("agents.Agents.give", lambda _, host, verb, __, text: world.model.step(verb, host, text)):
+            world.restore("instance", "web")
+        self.assertEqual([path if method == "stage" else "start" for method, _, path, body in world.model.requests
+                          if method == "stage" or body == {"os-start": None}], ["saved", "start"])
+
     def test_a_half_written_object_is_never_reported_as_restored(self) -> None:
         for kind, name in (("volume", "data"), ("instance", "web")):
             world = World()
