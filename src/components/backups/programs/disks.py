@@ -39,7 +39,9 @@ def place_of_volume(host: HostSettings, volume: Json) -> Place:
     if volume["store"] == "lvm":
         run("lvchange", "--activate=y", "--ignoreactivationskip", f"{host.volume_group}/{name}")
         return Place("raw", f"/dev/{host.volume_group}/{name}")
-    path = next(Path(host.volume_mounts).glob(f"*/{name}"), None)
+    # Deleting the snapshot of an attached volume can remove the file that has the volume's own name.
+    path = next((each.with_name(name) for pattern in (name, f"{name}.info")
+                 for each in Path(host.volume_mounts).glob(f"*/{pattern}")), None)
     if path is None:
         raise Failure(f"{name} is on none of the shares that Cinder has mounted")
     snapshots = path.with_name(f"{name}.info")

@@ -1,4 +1,5 @@
 """Instances without an operating system, under libvirt and on Ceph. The test does to them what Nova 31.0.0 does."""
+import json
 import os
 import random
 import re
@@ -230,6 +231,21 @@ class StatesTest(Instances):
         for is_first in (True, False):
             self.boot(devices, firmware % "template")
             self.assertEqual(nvram.read_bytes() == variables, is_first)
+
+    def test_a_volume_on_nfs_with_a_snapshot_and_after_its_deletion(self) -> None:
+        """Cinder's files: a raw one from an image, and a qcow2 file with a relative name for it."""
+        volume, path = self.file_volume()
+        run("qemu-img", "create", "-f", "raw", path, "1G")
+        scribble(path, "raw", 0, MIB)
+        run("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", Path(path).name, active := f"{path}.1")
+        Path(f"{path}.info").write_text(json.dumps({"active": Path(active).name}))
+        scribble(active, "qcow2", 1023 * MIB, MIB)
+        self.assertEqual(self.back_up(), [])
+        run("qemu-img", "rebase", "-b", "", active)
+        os.remove(path)
+        self.assertEqual(self.back_up(), [])
+        for manifest in self.manifests(volume["id"]):
+            self.assert_same(active, "qcow2", manifest["disks"][0])
 
     def test_a_device_is_zeroed_only_where_it_has_data(self) -> None:
         _, path = self.file_volume()
