@@ -95,6 +95,35 @@ describe.skipIf(TWINS === undefined)('scheduled backups', { timeout: 25 * MINUTE
     await tenant.run('server delete --wait mixed-restored');
   });
 
+  it('step 3a: restore a root disk from its changes, with UEFI variables, and start anew after a rebuild', async () => {
+    const properties = '--property hw_firmware_type=uefi --property hw_machine_type=q35';
+    // It stays: until the next run, the deleted root disks are its clones.
+    if ((await tenant.json<Rows>('image list --name uefi')).length === 0)
+      await tenant.run(`image create uefi ${properties} --file`, tenantFile(lab, 'shared.raw'));
+    const id = await newServer('--image uefi firm');
+    const layersAfterRun = async (count: number) => {
+      await job('run');
+      const manifest: unknown = JSON.parse(await on('srv1', `${RESTIC} dump --tag subject=${id} latest ${id}.json`));
+      expect(manifest).toHaveProperty('disks.0.layers.length', count);
+    };
+    await layersAfterRun(1);
+    await tenant.run('server stop firm');
+    await tenant.wait('server show firm', 'SHUTOFF');
+    await on('srv1', `qemu-io -f raw -c 'write -P 7 40M 5M' rbd:vms/${id}_disk`);
+    await layersAfterRun(2);
+    const made = (await job('restore', '--instance', id)).restored?.[0]?.id;
+    expect(await checksum(`vms/${made}_disk`)).toBe(await checksum(`vms/${id}_disk`));
+    const staged = `/var/lib/nova/instances/${made}/restored-uefi-variables`;
+    await on('srv2', `cmp ${staged} "$(virsh dumpxml ${id} --xpath '//nvram/text()')"`);
+    await tenant.run('server start firm-restored');
+    await tenant.wait('server show firm-restored', 'ACTIVE');
+    // The hook removes it only when it is in place.
+    await on('srv2', `[ ! -e ${staged} ]`);
+    await tenant.run('server rebuild --image uefi firm');
+    await tenant.wait('server show firm', 'SHUTOFF');
+    await layersAfterRun(1);
+  });
+
   it('step 4: survive kill -9 of the scheduler, while the tenant rebuilds and deletes what was being read', async () => {
     await requireBackup();
     // Without a backup, it is read first.
@@ -313,10 +342,11 @@ async function guestsOfLibvirt(): Promise<string> {
   return on('srv2', 'virsh list --all --uuid | sort');
 }
 
-/** Each volume has one snapshot, and there is nothing else. */
+/** Each volume has one snapshot, the root disk of from-image has one clone, and there is nothing else. */
 async function assertNothingStray(): Promise<void> {
   const volumes = (await tenant.json<Rows>('volume list')).map(({ ID }) => `volumes/volume-${ID}`);
-  expect((await leftInCeph()).map((each) => each.replace(/@.*/, '')).toSorted()).toEqual(volumes.toSorted());
+  const left = (await leftInCeph()).map((each) => each.replace(/@.*/, '').replace(/hastack-backup-.*/, 'clone'));
+  expect(left.toSorted()).toEqual(['vms/clone', ...volumes].toSorted());
   expect(await on('srv1', 'rbd trash ls --all volumes; rbd trash ls --all vms')).toBe('');
 }
 

@@ -114,8 +114,8 @@ export async function interruptRun(signal: 'KILL' | 'STOP'): Promise<void> {
   say(`waiting for the clone of a root disk, to send SIG${signal}`);
   await on(
     'srv1',
-    `since=$(date +%s); systemctl start ${NAME}
-until rbd ls vms | grep -q hastack-backup-; do
+    `since=$(date +%s); earlier=$(echo none; rbd ls vms); systemctl start ${NAME}
+until rbd ls vms | grep -vxF "$earlier" | grep -q hastack-backup-; do
   systemctl is-active -q ${NAME} && [ $(($(date +%s) - since)) -lt 360 ] || { journalctl --since=@$since -u ${NAME} >&2; exit 1; }
   sleep 0.3
 done

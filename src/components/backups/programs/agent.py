@@ -43,7 +43,7 @@ def hold(host: HostSettings, request: Json) -> None:
     take_normal_priority()
     guest = Guest(host, request["instance"])
     found: list[Json] = [{**disk, "layer": f"{request['backup']}.{n}"} for n, disk in enumerate(guest.disks())]
-    contents = {"disks": found, "variables": saved_variables(guest)}
+    contents: Json = {"disks": found, "variables": saved_variables(guest)}
     pools = [*host.disk_pools, host.volume_pool]
     if all(disk["protocol"] == "rbd" and disk["path"].split("/")[0] in pools for disk in found):
         ceph = Ceph(host)

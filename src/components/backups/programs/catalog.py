@@ -84,8 +84,8 @@ class Catalog:
 
         restic's policy counts only periods with a backup, so failures never push out the last one.
         """
-        kinds = [f"--tag=hastack,format={version},cloud={quote(cloud, safe='')},kind={kind}" for version in KNOWN_FORMATS
-                 for cloud in clouds for kind in ("instance", "volume", "control-plane")]
+        kinds = [f"--tag=hastack,format={version},cloud={quote(cloud, safe='')},kind={kind}"
+                 for version in KNOWN_FORMATS for cloud in clouds for kind in ("instance", "volume", "control-plane")]
         # Counted back from a subject's newest backup, so it covers at least as many hours before now.
         policy = [f"--keep-within={count}h" if period == "hours" else f"--keep-{period}={count}"
                   for period, count in keep.items() if count]

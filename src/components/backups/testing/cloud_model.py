@@ -92,7 +92,8 @@ class CloudModel:
         return copy.deepcopy({key: made} if key else made)
 
     def checked_port(self, project: str | None, fields: Json) -> Json:
-        if project not in (None, self.of("networks")[fields["network_id"]]["project_id"]) and fields.keys() & PRIVILEGED:
+        owner = self.of("networks")[fields["network_id"]]["project_id"]
+        if project not in (None, owner) and fields.keys() & PRIVILEGED:
             raise Refused("disallowed by policy", 403)
         number = 100 + len(self.of("ports"))
         port = {"mac_address": f"fa:16:3e:00:01:{number:x}", **fields,

@@ -2,6 +2,7 @@
 import copy
 import unittest
 from contextlib import suppress
+from typing import Any
 from unittest.mock import patch
 
 import test_restore
@@ -15,7 +16,7 @@ PLACE = {"floating_ip_address": FLOATING, "floating_network_id": "outside"}
 class Campus(test_restore.World):
     """The instance was on an admin's shared network."""
 
-    def __init__(self, **old_port: object) -> None:
+    def __init__(self, **old_port: Any) -> None:
         super().__init__()
         self.model.add("networks", {"id": "n", "name": "lan", "project_id": "admin", "shared": True, "subnets": ["s"]})
         self.model.add("networks", {"id": "outside", "name": "outside", "project_id": "admin", "router:external": True})
@@ -97,8 +98,9 @@ class AddressesTest(unittest.TestCase):
         self.assertEqual(world.kept(), set())
 
     def test_only_what_is_taken_is_lost(self) -> None:
-        for address, holder, lost in ((IP, {}, {IP}), (VIP, {"project": "p2", "device_id": "theirs"}, {VIP}),
-                                      (VIP, {"project": "admin"}, set())):
+        cases: list[tuple[str, Json, set[str]]] = [
+            (IP, {}, {IP}), (VIP, {"project": "p2", "device_id": "theirs"}, {VIP}), (VIP, {"project": "admin"}, set())]
+        for address, holder, lost in cases:
             world = Campus()
             world.add_port("fa:16:3e:00:00:02", address, **holder)
             self.assertEqual(world.kept(), {MAC, IP, VIP, FLOATING} - lost)

@@ -110,7 +110,8 @@ class CephTest(Bench):
         ceph, layer = Ceph(self.settings.host), f"{new_id()}.0"
         _, image = self.volume(cloned=True)
         ceph.snapshot({image: layer})
-        with subprocess.Popen(ceph.export(image, layer, None), stdout=subprocess.PIPE, stderr=subprocess.PIPE) as export:
+        command = ceph.export(image, layer, None)
+        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as export:
             assert export.stdout is not None
             export.stdout.read(MIB)
             ceph.remove_snapshot(layer, image)
