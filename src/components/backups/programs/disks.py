@@ -69,7 +69,7 @@ def size_of(place: Place) -> int:
 
 
 def write(place: Place, stream: IO[bytes], is_difference: bool) -> None:
-    """`is_difference` is that of the layer's catalog.Entry. Otherwise the stream is raw, and the rest is zeroed."""
+    """`is_difference` is that of the layer's catalog.Entry. What lies beyond the layer's size is zeroed."""
     import nbd
 
     disk: Any = nbd.NBD()
@@ -77,7 +77,7 @@ def write(place: Place, stream: IO[bytes], is_difference: bool) -> None:
         disk.connect_systemd_socket_activation(["qemu-nbd", "--discard=unmap", f"--format={place.format}", place.path])
         size = disk.get_size()
         pending: list[int] = []
-        for offset, length, data in difference(stream) if is_difference else whole(stream, size):
+        for offset, length, data in difference(stream, size) if is_difference else whole(stream, size):
             if offset + length > size:
                 raise Failure(f"the backup is larger than the new disk of {size} bytes")
             if data is None and place.path.startswith("/dev/"):
@@ -122,7 +122,7 @@ def zeros(start: int, end: int) -> Iterator[Extent]:
     return (Extent(offset, min(GIB, end - offset), None) for offset in range(start, end, GIB))
 
 
-def difference(stream: IO[bytes]) -> Iterator[Extent]:
+def difference(stream: IO[bytes], size: int = 0) -> Iterator[Extent]:
     """The output of `rbd export-diff` or export.py."""
     def exactly(count: int) -> bytes:
         if len(data := stream.read(count)) != count:
@@ -135,7 +135,8 @@ def difference(stream: IO[bytes]) -> Iterator[Extent]:
         if tag in b"ft":
             exactly(*struct.unpack("<I", exactly(4)))
         elif tag == b"s":
-            exactly(8)
+            [end] = struct.unpack("<Q", exactly(8))
+            yield from zeros(end, size)
         elif tag == b"z":
             offset, length = struct.unpack("<QQ", exactly(16))
             yield from zeros(offset, offset + length)
