@@ -1,6 +1,7 @@
 // The hosts' side of scheduled backups (components/backups): a program that freezes guests, and reads and writes disks
 // and parts of the control plane. Control hosts reach it through an sshd of its own, which runs nothing else.
 // Only they have the repository's key. Manual: sshd_config(5), systemd.socket(5)
+import uefiHook from '#programs/backups/uefi-hook.sh';
 import type { ConfigTree } from '../formats/config-tree.ts';
 import { managedHeader } from '../formats/managed-header.ts';
 import { sshKeyPair } from '../lib/ssh-key.ts';
@@ -42,6 +43,9 @@ function resources(ctx: HostContext): readonly Resource[] {
     directory({ path: CONFIG, mode: '0700' }),
     ...Object.entries(AGENT_MODULES).map(([name, content]) => file({ path: `${PROGRAMS}/${name}.py`, content })),
     ...agentFiles(ctx),
+    ...(ctx.host.roles.includes('compute')
+      ? [file({ path: `/etc/libvirt/hooks/qemu.d/${NAME}`, content: uefiHook, mode: '0755' })]
+      : []),
     file({ path: `${CONFIG}/host_key`, content: hostKey(ctx, ctx.host.name).privateKey, mode: '0600', secret: true }),
     file({ path: `${CONFIG}/authorized_keys`, content: allowed }),
     file({ path: `${CONFIG}/sshd_config`, content: `${managedHeader('#')}${SERVER.join('\n')}\n` }),

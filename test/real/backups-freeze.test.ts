@@ -53,7 +53,9 @@ describe.skipIf(TWINS === undefined)('a guest with an agent', { timeout: 15 * MI
   it('is thawed after kill -9 of the backup that froze it', async () => {
     expect(await withAgentKilled(async () => failureOf('run'), id)).toMatch(/debian: srv2: the agent was killed/);
     expect(await on('srv2', freezeStatus(id))).toContain('thawed');
-    expect((await leftInCeph()).filter((each) => each.startsWith('vms/'))).toEqual([]);
+    // Only the clone that the next backup of from-image builds on.
+    const left = (await leftInCeph()).filter((each) => each.startsWith('vms/'));
+    expect(left).toEqual([expect.stringMatching(/^vms\/hastack-backup-/)]);
   });
 
   it('is backed up frozen', async () => {

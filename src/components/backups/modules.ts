@@ -1,4 +1,5 @@
 // The Python modules, by name.
+import addresses from '#programs/backups/programs/addresses.py';
 import agent from '#programs/backups/programs/agent.py';
 import agents from '#programs/backups/programs/agents.py';
 import appendOnly from '#programs/backups/programs/append_only.py';
@@ -11,6 +12,8 @@ import controlPlane from '#programs/backups/programs/control_plane.py';
 import disks from '#programs/backups/programs/disks.py';
 import expiry from '#programs/backups/programs/expiry.py';
 import glance from '#programs/backups/programs/glance.py';
+import exporter from '#programs/backups/programs/export.py';
+import exportRbd from '#programs/backups/programs/export_rbd.py';
 import guests from '#programs/backups/programs/guests.py';
 import imageRestore from '#programs/backups/programs/image_restore.py';
 import images from '#programs/backups/programs/images.py';
@@ -29,11 +32,13 @@ import scheduler from '#programs/backups/programs/scheduler.py';
 import settings from '#programs/backups/programs/settings.py';
 import surroundings from '#programs/backups/programs/surroundings.py';
 import take from '#programs/backups/programs/take.py';
+import variables from '#programs/backups/programs/variables.py';
 
-export const AGENT_MODULES = { agent, ceph, disks, guests, room, settings };
+export const AGENT_MODULES = { agent, ceph, disks, export: exporter, guests, room, settings, variables };
 
 /** Beside those of the agent. */
 export const SCHEDULER_MODULES = {
+  addresses,
   agents,
   append_only: appendOnly,
   catalog,
@@ -45,6 +50,7 @@ export const SCHEDULER_MODULES = {
   glance,
   image_restore: imageRestore,
   images,
+  export_rbd: exportRbd,
   inventory,
   job,
   parallel,

@@ -170,7 +170,8 @@ class Job:
                 raise Failure("; ".join(errors[:3]))
 
     def bases(self) -> set[str]:
-        return {layer for record in self.records.under("subject").values() for layer in record.get("layers", [])}
+        return {layer for record in self.records.under("subject").values() if not record.get("notCovered")
+                for layer in record.get("layers", [])}
 
     def instances(self, subjects: list[Subject]) -> None:
         catalog, known = Catalog(self.repository), self.records.under("subject")

@@ -202,8 +202,8 @@ class Bench(unittest.TestCase):
         """As restore.py does, into a volume that is then no longer in the cloud."""
         del self.api.objects["volumes"][volume["id"]]
         catalog = self.catalog()
-        for index, layer in enumerate(disk["layers"]):
-            request = {**cloud.stored(volume), "is_difference": index > 0}
+        for layer in disk["layers"]:
+            request = {**cloud.stored(volume), "is_difference": catalog.layers[layer].is_difference}
             catalog.repository.send(catalog.layers[layer].snapshot,
                                     Agents(self.settings).command("here", "write", request))
 

@@ -123,12 +123,14 @@ class RepositoryTest(Bench):
         self.assertEqual(self.catalog().layers, {})
 
     def test_gives_way_to_the_owner_and_lists_gaps(self) -> None:
-        volume, _ = self.file_volume(500)
+        volume, path = self.file_volume(500)
+        # All of it counts as data.
+        run("qemu-img", "rebase", "-u", "-F", "raw", "-b", f'json:{{"driver": "null-co", "size": {500 << 30}}}', path)
         self.api.volume("rbd")["encrypted"] = True
         call = self.api.call
 
         def attach(*request: str) -> object:
-            if succeeds("pgrep", "nbdcopy"):
+            if succeeds("pgrep", "qemu-nbd"):
                 volume["status"] = "reserved"
             return call(*request)
 
@@ -140,12 +142,14 @@ class RepositoryTest(Bench):
 
     def test_another_host_finishes_a_killed_run(self) -> None:
         volume, path = self.file_volume(2)
-        scribble(path, "qcow2", 0, 30 * MIB)
+        # Reading it takes longer than the test's pause between two looks.
+        for offset in range(0, 600, 100):
+            scribble(path, "qcow2", offset * MIB, 100 * MIB)
         self.assertFalse(scheduler.is_due(self.settings, self.records))
         self.records.update("cloud", since=time.time() - 86400)
         with patch.object(records, "LEASE_SECONDS", 6):
             first = self.in_background(lambda: scheduler.due(self.settings))
-            until("nothing is read", 60, lambda: succeeds("pgrep", "nbdcopy"))
+            until("nothing is read", 60, lambda: succeeds("pgrep", "qemu-nbd"))
             with self.assertRaises(records.Busy):
                 scheduler.run_now(self.settings, {})
             self.kill(first)

@@ -117,7 +117,7 @@ class SharingTest(Bench):
         scribble(path, "qcow2", 0, 40 * MIB)
 
         def interrupt() -> None:
-            while not succeeds("pgrep", "nbdcopy"):
+            while not succeeds("pgrep", "qemu-nbd"):
                 time.sleep(0.05)
             stop(self.server)
             time.sleep(OUTAGE_SECONDS)
