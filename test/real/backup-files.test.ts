@@ -31,7 +31,7 @@ const scratchFiles = (): string[] => (existsSync(SCRATCH) ? readdirSync(SCRATCH)
 
 beforeAll(async () => {
   const image = (await run('sh', [join(ROOT, 'scripts/debian-guest.sh')], options)).stdout.trim();
-  await run('python3', [join(import.meta.dirname, 'support/guest-backups.py'), image, cwd], options);
+  await run('/usr/bin/python3', [join(import.meta.dirname, 'support/guest-backups.py'), image, cwd], options);
   const spec = readFileSync(join(ROOT, 'test/real/specs/backups.yaml'), 'utf8').replace(/^backups:.*/ms, '');
   writeFileSync(join(cwd, 'cluster.yaml'), `${spec}backups: { repository: ${cwd}/repository, key: key }\n`);
 }, 60 * MINUTES);
@@ -46,7 +46,7 @@ describe('single files of a backup', { timeout: 20 * MINUTES }, () => {
     expect(listing.filesystems).toEqual(
       expect.arrayContaining([
         { device: '/dev/sda2', type: 'ext4', mountedAt: '/' },
-        { device: '/dev/tenant/data', type: 'xfs', mountedAt: '/srv' },
+        { device: '/dev/tenant/data', type: 'ext4', mountedAt: '/srv' },
         { device: '/dev/sdc', type: 'ntfs', mountedAt: null },
       ]),
     );

@@ -37,6 +37,7 @@ export async function backupFilesFlow(
     modules: { ...AGENT_MODULES, ...SCHEDULER_MODULES, ...MODULES },
     program: 'browse',
   };
-  const line = await python(input, whole, say);
+  // A python3 from pyenv or a virtual environment does not see Debian's modules.
+  const line = await python(input, whole, { say, interpreter: '/usr/bin/python3' });
   return answerOf(line, line) as FileListing | Extracted;
 }

@@ -1,6 +1,7 @@
 """Makes a repository with two backups of a Debian guest, by the description of the format: guest-backups.py IMAGE DIR
 
-The instance `web` has a root disk, the volume `data` (XFS on LVM, at /srv) and the volume `share` (NTFS).
+The instance `web` has a root disk, the volume `data` (ext4 on LVM, at /srv) and the volume `share` (NTFS).
+The first layer of `data` is a difference without a parent; the other first layers are raw.
 DIR gets `repository`, `key`, and `expected`, a copy of the first root disk's /etc and /boot made without libguestfs.
 """
 import io
@@ -17,7 +18,7 @@ import guestfs
 
 image, work = sys.argv[1], Path(sys.argv[2])
 BLOCK = 1 << 16
-SIZES = {"first": 1 << 30, "data": 330 << 20, "share": 32 << 20}
+SIZES = {"first": 1 << 30, "data": 64 << 20, "share": 32 << 20}
 SUBJECT = "00000000-0000-4000-8000-000000000000"
 
 
@@ -59,14 +60,14 @@ def change_disks():
     guest.launch()
     guest.pvcreate("/dev/sdb")
     guest.vgcreate("tenant", ["/dev/sdb"])
-    guest.lvcreate("data", "tenant", 320)
-    guest.mkfs("xfs", "/dev/tenant/data")
+    guest.lvcreate("data", "tenant", 48)
+    guest.mkfs("ext4", "/dev/tenant/data")
     guest.mkfs("ntfs", "/dev/sdc")
     guest.mount("/dev/sda2", "/")
     guest.mount("/dev/tenant/data", "/srv")
     guest.mount("/dev/sdc", "/mnt")
     guest.write("/etc/hostname", b"changed\n")
-    guest.write_append("/etc/fstab", b"/dev/mapper/tenant-data /srv xfs defaults 0 0\n")
+    guest.write_append("/etc/fstab", b"/dev/mapper/tenant-data /srv ext4 defaults 0 0\n")
     guest.tar_in(odd_files(), "/srv")
     for path in ("/root/noise", "/srv/noise", "/mnt/Übersicht.docx"):
         guest.upload(str(work / "noise"), path)
@@ -78,14 +79,14 @@ def change_disks():
     guest.close()
 
 
-def difference():
-    with open(work / "first", "rb") as old, open(work / "second", "rb") as new, open(work / "diff", "wb") as diff:
+def difference(before, after):
+    with open(work / before, "rb") as old, open(work / after, "rb") as new, open(work / f"{after}.diff", "wb") as diff:
         diff.write(b"rbd diff v1\n")
         while block := new.read(BLOCK):
             if block != old.read(BLOCK):
                 diff.write(b"w" + struct.pack("<QQ", new.tell() - BLOCK, BLOCK) + block)
         diff.write(b"e")
-    (work / "second").unlink()
+    (work / after).unlink()
 
 
 def manifest(day, disks):
@@ -112,10 +113,12 @@ run("cp", "--sparse=always", "first", "second")
 for name in ("data", "share"):
     run("truncate", f"--size={SIZES[name]}", name)
 change_disks()
-difference()
+difference("first", "second")
+difference("/dev/zero", "data")
 restic("init")
-for layer in ("first", "data", "share"):
+for layer in ("first", "share"):
     save(f"{layer}.raw", layer, "layer", [("layer", layer)], 1)
-save("second.diff", "diff", "layer", [("layer", "second"), ("parent", "first")], 2)
+save("data.diff", "data.diff", "layer", [("layer", "data")], 1)
+save("second.diff", "second.diff", "layer", [("layer", "second"), ("parent", "first")], 2)
 manifest(1, [disk("vda", ["first"])])
 manifest(2, [disk("vda", ["first", "second"]), disk("vdb", ["data"], "data"), disk("vdc", ["share"], "share")])

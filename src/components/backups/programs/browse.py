@@ -2,7 +2,6 @@
 import os
 import shutil
 import signal
-import sys
 from contextlib import ExitStack
 from importlib.util import find_spec
 from pathlib import Path
@@ -46,7 +45,7 @@ def require_tools() -> None:
     found = {"restic": shutil.which("restic"), "qemu-utils": shutil.which("qemu-nbd"),
              "python3-guestfs": find_spec("guestfs"), "python3-libnbd": find_spec("nbd")}
     if missing := " ".join(package for package, there in found.items() if not there):
-        raise Failure(f"this machine lacks packages for {sys.executable}; run `apt-get install {missing}`")
+        raise Failure(f"this machine lacks packages; run `apt-get install {missing}`")
 
 
 def browse(request: Json) -> Json:

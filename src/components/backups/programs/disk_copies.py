@@ -1,6 +1,6 @@
 """Sparse copies of a backup's disks on the operator's machine, in a private directory that one run holds at a time.
 
-As a command, it writes one layer from standard input: disk_copies.py FILE whole|difference
+As a command, it writes one layer from standard input: disk_copies.py FILE LAYER.raw|LAYER.diff
 """
 import fcntl
 import hashlib
@@ -99,15 +99,14 @@ def download(catalog: Catalog, name: str, disk: Json, path: Path) -> None:
             log(f"{name}: {draft.stat().st_blocks * 512 / GIB:.1f} GiB written")
 
     log(f"downloading {name}, a disk of {disk['bytes'] / GIB:.3g} GiB")
-    for index, layer in enumerate(disk["layers"]):
-        command = [sys.executable, "-B", __file__, str(draft), "difference" if index else "whole"]
-        catalog.repository.send(catalog.layers[layer].snapshot, command, watch)
+    for snapshot in (catalog.layers[layer].snapshot for layer in disk["layers"]):
+        catalog.repository.send(snapshot, [sys.executable, "-B", __file__, str(draft), snapshot["paths"][0]], watch)
     # write() has flushed it, so a copy with this name is complete also after a power cut.
     draft.rename(path)
 
 
 if __name__ == "__main__":
     try:
-        write(Place("raw", sys.argv[1]), sys.stdin.buffer, sys.argv[2] == "difference")
+        write(Place("raw", sys.argv[1]), sys.stdin.buffer, sys.argv[2].endswith(".diff"))
     except Failure as failure:
         sys.exit(str(failure))
