@@ -122,6 +122,8 @@ need dnsmasq-base dnsmasq 'tests: DHCP for a machine'
 need virt-v2v virt-v2v 'tests: importing a VMware guest'
 need nbdkit nbdkit 'tests: virt-v2v runs it'
 need libnbd-bin nbdcopy 'tests: virt-v2v runs it'
+need python3-guestfs /usr/lib/python3/dist-packages/guestfs.py 'tests: single files from a backup'
+need python3-libnbd /usr/lib/python3/dist-packages/nbd.py 'tests: single files from a backup'
 ls /boot/vmlinuz-* >/dev/null 2>&1 || need linux-image-amd64 /boot/vmlinuz 'tests: virt-v2v boots it in QEMU'
 
 if [ -z "$missing" ]; then

@@ -52,7 +52,7 @@ function requestOf(flags: RestoreFlags): RestoreRequest {
   return { kind, wanted: flags[kind] ?? '', into, name, before: before === undefined ? undefined : secondsOf(before) };
 }
 
-function secondsOf(text: string): number {
+export function secondsOf(text: string): number {
   const day = /^(\d{4}-\d\d-\d\d)(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/.exec(text)?.[1];
   // Date.parse takes 30 February for a day in March.
   if (day !== undefined && !Number.isNaN(Date.parse(text)) && new Date(day).toISOString().startsWith(day))

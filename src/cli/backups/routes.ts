@@ -1,6 +1,7 @@
 // hastack backups: the scheduled backups that the hosts take.
 import { commandMap } from '../help.ts';
 import { expireCommand } from './expire.ts';
+import { extractCommand, filesCommand } from './files.ts';
 import { checkCommand, proveCommand, runCommand } from './jobs.ts';
 import { listCommand, statusCommand } from './look.ts';
 import { releaseCommand } from './release.ts';
@@ -16,6 +17,8 @@ export const backupsRoutes = commandMap({
       prove: proveCommand,
       check: checkCommand,
       restore: restoreCommand,
+      files: filesCommand,
+      extract: extractCommand,
       expire: expireCommand,
       release: releaseCommand,
     },

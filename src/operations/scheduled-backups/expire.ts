@@ -26,8 +26,7 @@ with tempfile.TemporaryDirectory() as directory:
     for name, text in request.pop("modules").items():
         pathlib.Path(directory, name + ".py").write_bytes(text.encode())
     sys.path.insert(0, directory)
-    import expiry
-    expiry.main(request)`;
+    __import__(request["program"]).main(request)`;
 /** repository.py gives restic ten seconds to end. */
 const STOP_MS = 15_000;
 
@@ -47,18 +46,24 @@ async function expire(input: RunInput, request: object): Promise<Expiry & { read
     throw new HastackError({ code: 'refused', message, hint: 'Find out who changed the database hastack_backups.' });
   }
   const modules = { ...AGENT_MODULES, ...SCHEDULER_MODULES };
-  const line = await python(input, JSON.stringify({ ...request, clouds, protected: kept, modules }));
+  const line = await python(input, { ...request, clouds, protected: kept, modules, program: 'expiry' });
   return { ...(answerOf(line, line) as Awaited<ReturnType<typeof expire>>), removed: false };
 }
 
-async function python({ clock, signal }: RunInput, request: string): Promise<string> {
+/** Calls `main` of the module `request.program`, and returns its answer. `say` gets its other lines. */
+export async function python(
+  { clock, signal }: RunInput,
+  request: object,
+  { say, interpreter = 'python3' }: { readonly say?: (line: string) => void; readonly interpreter?: string } = {},
+): Promise<string> {
   signal?.throwIfAborted();
   let answer = '';
-  const command = ['python3', '-I', '-B', '-c', START] as const;
-  const child = startLineProcess({ command, clock, onLine: (line) => void (answer = line) });
+  const command = [interpreter, '-I', '-B', '-c', START] as const;
+  const onLine = (line: string): void => (line.startsWith('{') ? void (answer = line) : say?.(line));
+  const child = startLineProcess({ command, clock, onLine });
   const stop = (): void => void child.finish(STOP_MS);
   signal?.addEventListener('abort', stop);
-  child.write(request);
+  child.write(JSON.stringify(request));
   const status = await child.exited;
   signal?.removeEventListener('abort', stop);
   signal?.throwIfAborted();

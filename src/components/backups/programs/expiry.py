@@ -8,6 +8,7 @@ import signal
 import sys
 import threading
 import time
+from collections.abc import Callable
 
 from catalog import Catalog, Entry
 from report import listed
@@ -60,7 +61,7 @@ def expire(request: Json) -> Json:
             "kept": len(own) - len(gone), "snapshots": [each.snapshot["id"] for each in gone + unused]}
 
 
-def main(request: Json) -> None:
+def main(request: Json, act: Callable[[Json], Json] = expire) -> None:
     """Ends with its standard input, and lets restic remove its lock."""
     def interrupt() -> None:
         os.read(sys.stdin.fileno(), 1)
@@ -69,7 +70,7 @@ def main(request: Json) -> None:
     signal.signal(signal.SIGINT, signal.default_int_handler)
     threading.Thread(target=interrupt, daemon=True).start()
     try:
-        answer = expire(request)
+        answer = act(request)
     except FileNotFoundError:
         answer = {"error": "restic is not installed on this machine; `apt-get install restic` installs it"}
     except Failure as failure:
