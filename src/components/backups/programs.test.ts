@@ -77,6 +77,7 @@ it('refuses a difference that is cut at any byte', () => {
 it.each([
   ['finishes a restore or proof that was killed at any request', 'test_restore'],
   ['gives a restored instance the addresses that are free, and no others', 'test_addresses'],
+  ['neither continues nor restores a layer that a repair has cut', 'test_repaired'],
   ['leaves no guest frozen or paused', 'test_holds'],
 ])('%s', { timeout: 300_000 }, (_, module) => {
   const options = { cwd: join(import.meta.dirname, 'testing'), env: { ...process.env, PYTHONPATH: '../programs' } };

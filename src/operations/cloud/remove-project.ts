@@ -41,7 +41,7 @@ export async function removeProject(
     periodMs: PERIOD_MS,
     ...(signal === undefined ? {} : { signal }),
     what: `the ${name} to be empty`,
-    hint: 'remove by hand what stays',
+    hint: 'remove by hand what stays. With scheduled backups, an image is freed by `hastack backups run`; then apply again',
     probe: async (stop) => {
       const left = await emptyProject({ ...where, signal: stop }, lacksAodh === true ? [] : [ALARMS]);
       if (left.length === 0) return ready(undefined);

@@ -9,11 +9,13 @@ from surroundings import network_for
 
 
 class Addresses:
-    """`has_original`: the instance that was backed up still exists, and keeps everything."""
+    """`manifest` is the backup's. While its instance still exists, that keeps everything."""
 
-    def __init__(self, admin: Cloud, tenant: Cloud, mark: str, has_original: bool) -> None:
-        self.admin, self.tenant, self.mark, self.has_original = admin, tenant, mark, has_original
+    def __init__(self, admin: Cloud, tenant: Cloud, mark: str, manifest: Json) -> None:
+        self.admin, self.tenant, self.mark = admin, tenant, mark
+        self.has_original = admin.find("compute", f"/servers/{manifest['id']}") is not None
         self.project = tenant.me()[1]
+        self.is_same_project = manifest["project"]["id"] == self.project
 
     def port(self, old: Json, groups: dict[str, str]) -> str:
         network = network_for(self.tenant, old)
@@ -45,9 +47,11 @@ class Addresses:
             is_filtered = old["port_security_enabled"] and network["port_security_enabled"]
             return self.tenant.create("network", "/ports", {**fields, "security_groups": groups} if is_filtered
                                       else fields)
-        fields.update(project_id=self.project, port_security_enabled=old["port_security_enabled"],
-                      security_groups=groups,
-                      allowed_address_pairs=self.pairs(old, network) if with_pairs else [])
+        # What an admin has allowed one project does not pass to another.
+        is_entitled = self.is_same_project or network["project_id"] == self.project
+        is_filtered = old["port_security_enabled"] or (not is_entitled and network["port_security_enabled"])
+        fields.update(project_id=self.project, port_security_enabled=is_filtered, security_groups=groups,
+                      allowed_address_pairs=self.pairs(old, network) if with_pairs and is_entitled else [])
         # SLAAC derives the address from the MAC, and Neutron refuses to be told.
         fixed = {"fixed_ips": [self.fixed_ip(network, each["ip_address"]) for each in old["addresses"]
                                if each["subnet"]["ipv6_address_mode"] in (None, "dhcpv6-stateful")]}
@@ -72,7 +76,8 @@ class Addresses:
     def pairs(self, old: Json, network: Json) -> list[Json]:
         """A VRRP address is meant to be shared, but not with another project that has been given it since."""
         def is_foreign(address: str) -> bool:
-            return any(port["device_id"] and port["project_id"] != self.project
+            # An unbound port reserves a VIP. The network's owner may have reserved it for this project.
+            return any(port["project_id"] not in (self.project, None if port["device_id"] else network["project_id"])
                        for port in self.holders(network, address.removesuffix("/32" if "." in address else "/128")))
 
         # Without a MAC, a pair has that of its port.

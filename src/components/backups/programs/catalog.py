@@ -62,7 +62,8 @@ class Catalog:
     def chain(self, layer: str) -> list[str]:
         """From the first layer up to this layer; empty unless it is whole and belongs to a finished backup."""
         chain = [layer]
-        while chain[0] in self.layers and chain[0] in self.used:
+        # `restic repair snapshots` cuts lost blocks out of a layer, and notes the original.
+        while chain[0] in self.layers and chain[0] in self.used and not self.layers[chain[0]].snapshot.get("original"):
             if not (parent := self.layers[chain[0]].tag("parent")):
                 return chain
             chain.insert(0, parent)
@@ -76,7 +77,16 @@ class Catalog:
             for layer in disk["layers"]:
                 if layer not in self.layers:
                     raise Failure(f"backup {manifest['backup']} is damaged: its layer {layer} is missing")
+                if self.is_cut(self.layers[layer], disk["bytes"]):
+                    raise Failure(f"backup {manifest['backup']} is damaged: a repair has cut its layer {layer}")
         return manifest
+
+    def is_cut(self, layer: Entry, size: int) -> bool:
+        """A raw layer would restore with its data shifted. The disk may have grown since, but by whole sectors."""
+        if layer.is_difference or not layer.snapshot.get("original"):
+            return False
+        listed = self.repository.restic("ls", "--no-lock", "--json", layer.snapshot["id"]).splitlines()
+        return bool((size - sum(json.loads(line).get("size", 0) for line in listed)) % 512)
 
     def expired(self, clouds: list[str], keep: dict[str, int], proven: set[str],
                 also: Iterable[Entry] = ()) -> tuple[list[Entry], list[Entry]]:

@@ -97,9 +97,12 @@ class Ceph:
                     self.sweep_image(f"{pool}/{name}", bases if f"{pool}/{name}" in volumes else set())
                 except Failure as failure:
                     errors.append(f"{pool}/{name}: {failure}")
-            for image in self.read("trash", "ls", pool):
+            for image in self.read("trash", "ls", "--all", "--long", pool):
                 try:
-                    self.sweep_trash(pool, image["id"])
+                    if image["source"] == "USER":
+                        self.sweep_trash(pool, image["id"])
+                    elif image["source"] == "USER_PARENT" and pool in self.host.disk_pools:
+                        self.sweep_parent(pool, image["id"])
                 except Failure as failure:
                     errors.append(f"{pool}/{image['name']} in the trash: {failure}")
         return errors
@@ -121,6 +124,11 @@ class Ceph:
             self.remove_snapshot(layer, *image)
         # Cinder purges by itself what it has deferred.
         if layers and not self.read("snap", "ls", "--all", *image) and not self.is_deferred(pool, image_id):
+            self.rbd("trash", "rm", "--no-progress", f"{pool}/{image_id}", seconds=REMOVE_SECONDS)
+
+    def sweep_parent(self, pool: str, image_id: str) -> None:
+        """A disk that Nova has deleted goes with its last clone. librbd ignores a failure of that."""
+        if not self.read("children", "--all", f"--pool={pool}", f"--image-id={image_id}"):
             self.rbd("trash", "rm", "--no-progress", f"{pool}/{image_id}", seconds=REMOVE_SECONDS)
 
     def is_deferred(self, pool: str, image_id: str) -> bool:

@@ -105,7 +105,8 @@ def error_gap(cloud: Cloud, server: Json) -> str:
     try:
         disks = Agents(cloud.settings).ask(host, "disks", {"instance": server["id"]})
     except Failure as failure:
-        return f"it is in the state ERROR, and its guest cannot be read: {failure}"
+        # Any other failure is one of its backup, which is reported and tried again.
+        return "it is in the state ERROR, and its guest is gone" if "failed to get domain" in str(failure) else ""
     if {disk["volume"] for disk in disks} - {None} != set(attached(server)):
         return "it is in the state ERROR, and Nova and libvirt disagree about its volumes"
     return ""

@@ -130,8 +130,7 @@ class Restorer:
     def ports(self) -> list[str]:
         server = self.manifest["server"]
         groups = groups_for(self.tenant, server["groups"])
-        has_original = self.admin.find("compute", f"/servers/{self.manifest['id']}") is not None
-        addresses = Addresses(self.admin, self.tenant, self.place.mark, has_original)
+        addresses = Addresses(self.admin, self.tenant, self.place.mark, self.manifest)
         return [addresses.port(port, groups) for port in server["ports"]]
 
     def instance(self, name: str, ports: list[str], suffix: str) -> Json:

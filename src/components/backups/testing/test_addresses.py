@@ -63,6 +63,14 @@ class AddressesTest(unittest.TestCase):
         port = Campus(port_security_enabled=False, security_groups=[], allowed_address_pairs=[]).restored_port()
         self.assertEqual((port["port_security_enabled"], port["mac_address"]), (False, MAC))
 
+    def test_another_project_gets_no_privileges_on_a_shared_network(self) -> None:
+        with_pair, unfiltered = Campus(), Campus(port_security_enabled=False, allowed_address_pairs=[])
+        for world in (with_pair, unfiltered):
+            world.saved["project"] = {**world.saved["project"], "id": "deleted"}
+        port = with_pair.restored_port()
+        self.assertEqual((port["mac_address"], port["allowed_address_pairs"]), (MAC, []))
+        self.assertTrue(unfiltered.restored_port()["port_security_enabled"])
+
     def test_a_name_grants_nothing_on_a_shared_network(self) -> None:
         old = {"network": {"id": "deleted", "name": "lan"}, "floating_ips": []}
         self.assertEqual(Campus(**old).kept(), set())
@@ -99,7 +107,8 @@ class AddressesTest(unittest.TestCase):
 
     def test_only_what_is_taken_is_lost(self) -> None:
         cases: list[tuple[str, Json, set[str]]] = [
-            (IP, {}, {IP}), (VIP, {"project": "p2", "device_id": "theirs"}, {VIP}), (VIP, {"project": "admin"}, set())]
+            (IP, {}, {IP}), (VIP, {"project": "p2", "device_id": "theirs"}, {VIP}), (VIP, {"project": "admin"}, set()),
+            (VIP, {"project": "p2"}, {VIP})]
         for address, holder, lost in cases:
             world = Campus()
             world.add_port("fa:16:3e:00:00:02", address, **holder)

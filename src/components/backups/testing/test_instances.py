@@ -201,7 +201,7 @@ class StatesTest(Instances):
         self.assert_same(image, "raw", self.backed_up()["disks"][0])
         self.undefine()
         self.assertEqual(self.back_up(), [])
-        self.assertRegex(" ".join(self.gaps()), "^it is in the state ERROR, and its guest cannot be read")
+        self.assertRegex(" ".join(self.gaps()), "^it is in the state ERROR, and its guest is gone")
         self.assert_same(image, "raw", self.manifests(volume["id"])[0]["disks"][0])
         server["metadata"]["hastack-backup"] = "False"
         self.assertEqual(self.back_up(), [])
