@@ -1,8 +1,9 @@
-// Instances in unusual states, and the addresses of restored ones, on the twins `backups`. The steps build on each other.
+// Instances in unusual states, and the addresses of restored ones, on the twins `backups`. The steps build on each other,
+// and need room for five instances.
 //   HASTACK_TWINS=SPEC npm run real -- test/real/backups-addresses.test.ts --bail 1
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { backupStatus, checksum, job, serveRepository } from './support/backup-twins.ts';
-import { MINUTES } from './support/lab-tools.ts';
+import { MINUTES, until } from './support/lab-tools.ts';
 import { SPEC, TWINS } from './support/running-twins.ts';
 import { type StockClient, labOf, stockClient } from './support/stock-client.ts';
 import { OBJECTS } from './support/tenant/objects.ts';
@@ -100,7 +101,7 @@ describe.skipIf(TWINS === undefined)("instances on an admin's shared network", {
   });
 
   it('get their addresses, port settings and floating IPs back once it is deleted', async () => {
-    await tenant.run(`server delete --wait ${id}`);
+    await deleteServers([id]);
     await tenant.run(`floating ip delete ${floating[1]}`);
     const { restored = [] } = await job('restore', '--instance', id);
     expect(restored).toMatchObject([{ name: 'campus-error', started: true }]);
@@ -108,6 +109,15 @@ describe.skipIf(TWINS === undefined)("instances on an admin's shared network", {
     expect(await portIds(restored[0]?.id ?? '')).toContain(leftover);
   });
 });
+
+/** `--wait` takes the state ERROR for a failed deletion. */
+async function deleteServers(servers: readonly string[]): Promise<void> {
+  await tenant.run('server delete', ...servers);
+  await until('the instances are deleted', 120, async () => {
+    const listed = await tenant.run('server list');
+    return !servers.some((server) => listed.includes(server));
+  });
+}
 
 async function portIds(server: string): Promise<readonly string[]> {
   return (await tenant.json<Rows>(`port list --server ${server}`)).map((row) => row['ID'] ?? '');
@@ -130,7 +140,7 @@ async function removeAll(): Promise<void> {
       .filter((row) => (row['Name'] ?? '').startsWith(prefix))
       .map((row) => `${row['ID']}`);
   const servers = await ids(tenant, 'server list', 'campus-');
-  if (servers.length > 0) await tenant.run('server delete --wait', ...servers);
+  if (servers.length > 0) await deleteServers(servers);
   for (const flavor of await ids(admin, 'flavor list', 'campus')) await admin.run(`flavor delete ${flavor}`);
   for (const router of await ids(admin, 'router list', 'campus')) {
     for (const ip of await ids(admin, `floating ip list --router ${router}`))
