@@ -4,12 +4,14 @@ import { once } from 'node:events';
 import { expect } from 'vitest';
 import { consoleRun } from '../../../src/lab/console.ts';
 import type { Lab } from '../../../src/lab/context.ts';
-import { until } from './lab-tools.ts';
+import { inLab } from '../../../src/lab/namespace.ts';
+import { run, until } from './lab-tools.ts';
 import { HASTACK } from './running-twins.ts';
 import { type StockClient, stockClient } from './stock-client.ts';
-import { checkWriter, startWriter } from './tenant/records.ts';
+import { OFFSET, SECTOR, checkWriter, startWriter } from './tenant/records.ts';
 import { RESIDENT, type Writer, loadState } from './tenant/state.ts';
 import { tenantClient } from './tenant/tenant.ts';
+import { soon } from './twin-cloud.ts';
 
 export const HOSTS = ['srv1', 'srv2'];
 
@@ -87,8 +89,10 @@ export class ChangingCloud {
 
   /** Each runs once, where Nova says, answers at its floating IP and has all its records. */
   async expectServing(names: readonly string[], mayReboot = false): Promise<void> {
-    for (const name of names)
-      expect(await this.runsOn(name), name).toEqual([(await this.settled(name))['OS-EXT-SRV-ATTR:host']]);
+    for (const name of names) {
+      const host = (await this.settled(name))['OS-EXT-SRV-ATTR:host'];
+      expect(await this.runsOn(name), name).toEqual([host]);
+    }
     await this.expectWriting(names, mayReboot);
   }
 
@@ -97,8 +101,26 @@ export class ChangingCloud {
     expect(problems).toEqual(names.map(() => []));
   }
 
+  /** For an adopted instance after a reboot: it has no key pair, and the test guest keeps no key on its disk. */
+  async expectServingWithoutKey(name: string): Promise<void> {
+    const host = (await this.settled(name))['OS-EXT-SRV-ATTR:host'];
+    expect(await this.runsOn(name)).toEqual([host]);
+    const { address, acknowledged } = this.#writer(name);
+    const [program, ...words] = inLab(this.lab.names, ['timeout', '2', 'bash', '-c', `: </dev/tcp/${address}/22`]);
+    await soon(`${name} answers`, async () => run(program, words));
+    const disk = `rbd export --no-progress vms/${this.id(name)}_disk - | tail -c +${OFFSET + 1} | head -c ${acknowledged * SECTOR}`;
+    expect(acknowledged).toBeGreaterThan(0);
+    expect(Number(await this.on('srv1', `${disk} | grep -ac '^[0-9]* [0-9a-f]\\{64\\}'`))).toBe(acknowledged);
+  }
+
   async remove(): Promise<void> {
-    for (const id of this.servers.values()) await this.admin.run(`server delete --wait ${id}`);
+    const ids = [...this.servers.values()];
+    // `--wait` takes the state ERROR for a failed deletion.
+    await this.admin.run('server delete', ...ids);
+    await until('the instances are deleted', 180, async () => {
+      const listed = await this.tenant.run('server list');
+      return !ids.some((id) => listed.includes(id));
+    });
     for (const id of this.volumes.values()) {
       await until(
         'the volume is detached',

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Difference } from '../../../src/operations/restore/differences.ts';
 import type { RestoreResult } from '../../../src/operations/restore/flow.ts';
 import { ChangingCloud, killAt } from './changing-cloud.ts';
-import { MINUTES, say, scratch, until } from './lab-tools.ts';
+import { MINUTES, scratch, until } from './lab-tools.ts';
 import { assertTenantIntact } from './tenant/tenant.ts';
 import type { TestCloud } from './test-cloud.ts';
 import { soon } from './twin-cloud.ts';
@@ -71,9 +71,7 @@ export function restoreSteps(opened: () => TestCloud, form: 'short' | 'long'): v
 
   it('restores: every guest keeps running, once, with its network', async () => {
     if (isLong) await killAt('correct the databases', ['restore', '--lab', '--yes', '--from', backups, cloud.original]);
-    const { state, steps } = await restore('--yes');
-    say(steps.map(({ host, does, seconds }) => `${seconds} s: ${host}: ${does}`).join('\n'));
-    expect(state).toBe('restored');
+    expect((await restore('--yes')).state).toBe('restored');
     const since = Date.now();
     await changing.expectWriting([...running, 'newer']);
     // Neutron would correct OVN after five minutes.
@@ -108,7 +106,8 @@ export function restoreSteps(opened: () => TestCloud, form: 'short' | 'long'): v
 
   it('a hard reboot starts no second guest', async () => {
     for (const name of [...running, 'newer']) await changing.tenant.run(`server reboot --hard ${changing.id(name)}`);
-    await changing.expectServing([...running, 'newer'], true);
+    await changing.expectServing(running, true);
+    await changing.expectServingWithoutKey('newer');
     if (!isLong) return;
     const [host = ''] = await changing.runsOn('migrates');
     const disks = await changing.on(host, `virsh domblklist ${changing.id('migrates')}`);
@@ -117,7 +116,8 @@ export function restoreSteps(opened: () => TestCloud, form: 'short' | 'long'): v
     await changing.expectServing(['stopped'], true);
     expect((await changing.settled('stopped'))['volumes_attached']).toEqual([]);
     for (const name of ['newer', 'migrates']) await changing.migrate(name);
-    await changing.expectServing(['newer', 'migrates']);
+    await changing.expectServing(['migrates']);
+    await changing.expectServingWithoutKey('newer');
   });
 
   it('extending a volume never cuts it', async () => {

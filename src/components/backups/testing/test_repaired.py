@@ -14,9 +14,9 @@ def snapshot(*tags: str, **more: object) -> Any:
 
 class RepairedTest(unittest.TestCase):
     def test_no_backup_builds_on_one(self) -> None:
-        for more, chain in (({}, ["a", "b"]), ({"original": "cut"}, [])):
-            listed = [snapshot("kind=layer", "layer=a", **more), snapshot("kind=layer", "layer=b", "parent=a"),
-                      snapshot("kind=volume", "uses=a", "uses=b")]
+        for original, chain in ((None, ["a", "b"]), ("cut", [])):
+            listed = [snapshot("kind=layer", "layer=a", original=original),
+                      snapshot("kind=layer", "layer=b", "parent=a"), snapshot("kind=volume", "uses=a", "uses=b")]
             self.assertEqual(Catalog(Mock(snapshots=lambda _: listed)).chain("b"), chain)
 
     def test_a_raw_one_is_not_restored_unless_it_was_only_copied(self) -> None:
