@@ -1,6 +1,4 @@
 // What needs no libguestfs. With it: test/real/backup-files.test.ts.
-import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { extractedText, fileListingText } from '../../render/backup-files.ts';
 import { fakeWorld } from '../fake-world.ts';
@@ -27,11 +25,4 @@ it("shows a tenant's names as text on one line", () => {
     fileListingText({ ...common, path: name, entries: [{ name, type: 'file', bytes: 0, modified: null }] }) +
     extractedText({ ...common, to: '/x', files: 1, bytes: 0, leftOut: [{ path: name, reason: '' }], errors: [name] });
   expect(text.split(String.raw`a\u000a\u001b[2J\u009b\u202eü`)).toHaveLength(7);
-});
-
-it("keeps a guest's files within the destination", { timeout: 60_000 }, () => {
-  const cwd = join(import.meta.dirname, '../../components/backups/testing');
-  const env = { ...process.env, PYTHONPATH: '../programs' };
-  const { status, stderr } = spawnSync('python3', ['-B', '-m', 'unittest', 'test_extraction'], { cwd, env });
-  expect([status, String(stderr)]).toEqual([0, expect.stringMatching(/Ran [1-9]/)]);
 });

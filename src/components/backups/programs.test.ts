@@ -79,6 +79,7 @@ it.each([
   ['gives a restored instance the addresses that are free, and no others', 'test_addresses'],
   ['neither continues nor restores a layer that a repair has cut', 'test_repaired'],
   ['leaves no guest frozen or paused', 'test_holds'],
+  ["keeps a guest's files within the destination", 'test_extraction'],
 ])('%s', { timeout: 300_000 }, (_, module) => {
   const options = { cwd: join(import.meta.dirname, 'testing'), env: { ...process.env, PYTHONPATH: '../programs' } };
   const { status, stderr } = spawnSync('python3', ['-B', '-m', 'unittest', module], options);
