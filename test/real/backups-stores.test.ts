@@ -1,4 +1,4 @@
-// Scheduled backups of disks outside Ceph, on the twins `backups-nfs` or `backups-lvm` of specs/twins.json.
+// Scheduled backups of disks outside Ceph, on the twins `backups-nfs`, `backups-lvm` or `backups-pair` of specs/twins.json.
 //   HASTACK_DEPLOY=backups-nfs HASTACK_KEEP_TWINS=1 npm run real -- test/real/backups-stores.test.ts
 //   HASTACK_TWINS=SPEC npm run real -- test/real/backups-stores.test.ts -t 'step 2:'
 import { createHash } from 'node:crypto';
@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { NAME } from '../../src/components/backups/layout.ts';
 import type { Lab } from '../../src/lab/context.ts';
+import { type Role, hostsWithRole } from '../../src/model/cluster.ts';
 import type { Consistency } from '../../src/model/scheduled-backups.ts';
 import { volumeGroup, volumeStore } from '../../src/model/volume-store.ts';
 import { TIMER, backupStatus, job, serveRepository } from './support/backup-twins.ts';
@@ -27,13 +28,16 @@ const MIB = 2 ** 20;
 let lab: Lab;
 let tenant: StockClient;
 
-describe.skipIf(TWINS === undefined)('scheduled backups outside Ceph', { timeout: 25 * MINUTES }, () => {
+describe.skipIf(TWINS === undefined)('scheduled backups outside Ceph', { timeout: 45 * MINUTES }, () => {
   beforeEach(prepare, 25 * MINUTES);
 
-  it('step 1: restore instances that were writing', async () => {
+  it('step 1: prove and restore instances that were writing', async () => {
     await assertTenantIntact(lab);
     const before = await resident();
     await backUp(GUESTS, 'crash');
+    await job('prove', '--instance', before.ids['from-volume'] ?? '');
+    const proved = (await backupStatus()).subjects.find(({ name }) => name === 'from-volume');
+    expect(proved).toMatchObject({ proven: expect.any(String), proofError: null });
     await assertCopiesHoldRecords(before);
     await assertTenantIntact(lab);
   });
@@ -74,8 +78,10 @@ describe.skipIf(TWINS === undefined)('scheduled backups outside Ceph', { timeout
 /** Also removes what an earlier step has left. */
 async function prepare(): Promise<void> {
   lab = await labOf(SPEC);
-  await on('srv1', `systemctl stop ${TIMER} ${NAME} '${NAME}-*.service'`);
-  await on('srv1', 'mariadb hastack_backups -e "DELETE FROM leases"');
+  for (const host of hosts('control')) await on(host, `systemctl stop ${TIMER} ${NAME} '${NAME}-*.service'`);
+  // The standby of a pair runs no database.
+  const release = 'if systemctl is-active -q mariadb; then mariadb hastack_backups -e "DELETE FROM leases"; fi';
+  for (const host of hosts('control')) await on(host, release);
   await serveRepository();
   await moveIn(lab, ['archive', 'volume-snapshot', 'backup', 'server-snapshot']);
   tenant = tenantClient(lab);
@@ -90,6 +96,10 @@ async function prepare(): Promise<void> {
     await tenant.run(`volume delete --purge ${id}`);
   }
   await soon('only the resident volumes are left', async () => expect(await extras('volume')).toEqual([]));
+}
+
+function hosts(role: Role): readonly string[] {
+  return hostsWithRole(lab.cluster, role).map(({ name }) => name);
 }
 
 async function resident(): Promise<TenantState> {
@@ -108,9 +118,11 @@ async function backUp(names: readonly string[], consistency: Consistency): Promi
   const { subjects } = await backupStatus();
   for (const name of names)
     expect(subjects.find((each) => each.name === name)).toMatchObject({ consistency, error: null, notCovered: null });
-  const jobs = await on('srv2', 'for guest in $(virsh list --uuid); do virsh domjobinfo $guest; done');
-  expect(jobs).not.toContain('Backup');
-  expect(await on('srv2', `find /var/lib/libvirt/qemu /run/${NAME} -name 'backup-*' -o -name '*.job.*' || :`)).toBe('');
+  for (const host of hosts('compute')) {
+    const jobs = await on(host, 'for guest in $(virsh list --uuid); do virsh domjobinfo $guest; done');
+    expect(jobs).not.toContain('Backup');
+    expect(await on(host, `find /var/lib/libvirt/qemu /run/${NAME} -name 'backup-*' -o -name '*.job.*' || :`)).toBe('');
+  }
 }
 
 async function assertCopiesHoldRecords({ writers, ids, externalNetwork }: TenantState): Promise<void> {
@@ -137,5 +149,8 @@ async function withVolume(id: string, script: string): Promise<string> {
       ? `lvchange -ay -K ${logical}; format=raw path=/dev/${logical}`
       : `path=$(ls /var/lib/cinder/mnt/*/volume-${id}* | grep -v info$ | tail -n 1)
 format=$(qemu-img info $path | sed -n 's/^file format: //p')`;
-  return on('sto1', `${find}\n${script}`);
+  for (const host of hosts('storage'))
+    if ((await on(host, 'systemctl is-active cinder-volume || :')) === 'active\n')
+      return on(host, `${find}\n${script}`);
+  throw new Error('cinder-volume runs on no host');
 }
