@@ -41,7 +41,7 @@ export interface Northbound {
 export const NORTHBOUND = `unix:${localSocket('nb')}`;
 export const NBCTL = sh`ovn-nbctl --db=${NORTHBOUND} --no-leader-only --timeout=30`;
 
-const PORT = 'name,addresses,port_security,enabled,options,dhcpv4_options,dhcpv6_options,external_ids';
+const PORT = 'name,type,addresses,port_security,enabled,options,dhcpv4_options,dhcpv6_options,external_ids';
 const NAT = 'type,external_ip,external_mac,logical_ip,logical_port,gateway_port,options,external_ids';
 const LIST = `${NBCTL} --format=json --columns=${PORT} list Logical_Switch_Port &&
 ${NBCTL} --format=json --columns=${NAT} find NAT type=dnat_and_snat`;

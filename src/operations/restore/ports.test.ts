@@ -34,6 +34,20 @@ it("without OVN, finds the only network with that address that the guest's proje
   expect(newer(2, { subnets: [SUBNET, OTHER] })).toBe('lost');
 });
 
+it("records the newer virtual port that reserves a newer guest's allowed address, unless the address is in use", () => {
+  const virtualPorts = (ip: number, type = 'virtual') => {
+    const vip = { ...ovnPort(3), ips: [`192.0.2.${ip}`], row: { ...ovnPort(3).row, type } };
+    const ovnPorts = [{ ...ovnPort(2), security: [`m2 192.0.2.2 192.0.2.${ip}/32`] }, vip];
+    const guests = [guest({ id: 'i2', ports: [port(2)] }), guest()];
+    return compared({ guests, ovnPorts }).matches[0]?.ports[0]?.virtualPorts;
+  };
+  expect(virtualPorts(3)).toMatchObject([
+    { id: port(3).id, mac: 'fa:16:3f:33:33:33', addresses: [{ ip: '192.0.2.3' }] },
+  ]);
+  expect(virtualPorts(1)).toEqual([]);
+  expect(virtualPorts(3, 'router')).toEqual([]);
+});
+
 it('records a floating IP that is newer or has moved, and takes its address only from another floating IP', () => {
   const floating = {
     id: 'f',

@@ -20,6 +20,8 @@ export interface GuestPort {
   readonly addresses: readonly Address[];
   /** Ports that had its MAC or IP address, and have been deleted since. */
   readonly replaces: readonly string[];
+  /** Of a new port: the new unbound ports that reserve its allowed addresses, such as the VIP of Keepalived in a guest. */
+  readonly virtualPorts: readonly GuestPort[];
 }
 
 /** One that the records lack, or have on another port. */
@@ -44,10 +46,16 @@ export interface Ports {
 
 export function matchPorts(guests: readonly Guest[], records: Records, northbound: Northbound): Ports {
   const index = indexOf(guests, records, northbound);
-  const ports = new Map(guests.map((guest) => [guest.id, guest.ports.map((port) => matchPort(index, guest, port))]));
-  const all = [...ports.values()].flat();
+  const ports = new Map(
+    guests.map((guest) => [guest.id, guest.ports.map((port) => matchGuestPort(index, guest, port))]),
+  );
+  const all = [...ports.values()].flat().flatMap(withVirtualPorts);
   const renewed = new Set(all.filter(({ status }) => status === 'new').map(({ id }) => id));
   return { ports, floatingIps: northbound.floatingIps.flatMap((each) => matchFloatingIp(index, each, renewed)) };
+}
+
+export function withVirtualPorts(port: GuestPort): readonly GuestPort[] {
+  return [port, ...port.virtualPorts];
 }
 
 const tapOf = ({ id }: { readonly id: string }): string => id.slice(0, TAP_LENGTH);
@@ -60,6 +68,7 @@ function indexOf(guests: readonly Guest[], records: Records, northbound: Northbo
     addresses: grouped(records.addresses, ({ port }) => port),
     holders: new Map(records.addresses.map(({ subnet, ip, port }) => [`${subnet} ${ip}`, port])),
     ovn: new Map(northbound.ports.map((port) => [tapOf(port), port])),
+    ovnByAddress: new Map(northbound.ports.flatMap((port) => port.ips.map((ip) => [`${port.network} ${ip}`, port]))),
     floatingIps: new Map(records.floatingIps.map((each) => [each.id, each])),
     inUse: new Set(guests.flatMap(({ ports }) => ports.map(tapOf))),
   };
@@ -67,11 +76,27 @@ function indexOf(guests: readonly Guest[], records: Records, northbound: Northbo
 
 type Index = ReturnType<typeof indexOf>;
 
+function matchGuestPort(index: Index, guest: Guest, port: Guest['ports'][number]): GuestPort {
+  const found = matchPort(index, guest, port);
+  const { ovn, status, record } = found;
+  if (ovn === undefined || status !== 'new' || record !== undefined) return found;
+  const allowed = ovn.security.flatMap((entry) => entry.replaceAll(/\/(32|128)\b/g, '').split(' '));
+  const virtualPorts = [...new Set(allowed.flatMap((ip) => index.ovnByAddress.get(`${ovn.network} ${ip}`) ?? []))]
+    .filter((each) => each.row['type'] === 'virtual' && !index.ports.has(tapOf(each)) && !index.inUse.has(tapOf(each)))
+    .map((each) => matchPort(index, guest, { ...each, mac: macOf(each) }));
+  return { ...found, virtualPorts: virtualPorts.filter((each) => each.status === 'new') };
+}
+
+/** OVN has an unbound port's MAC address only with port security. No packet carries it, so another one will do. */
+function macOf({ id, security }: OvnPort): string {
+  return security[0]?.split(' ')[0] ?? `fa:16:3f${id.slice(0, 6).replaceAll(/../g, ':$&')}`;
+}
+
 function matchPort(index: Index, guest: Guest, port: Guest['ports'][number]): GuestPort {
   const record = index.ports.get(tapOf(port));
   const ovn = index.ovn.get(tapOf(port));
   const id = record?.id ?? ovn?.id ?? port.id;
-  const base = { id, mac: port.mac, record, ovn, replaces: [] };
+  const base = { id, mac: port.mac, record, ovn, replaces: [], virtualPorts: [] };
   const recorded = (index.addresses.get(id) ?? []).map(({ ip }) => ip);
   const ips = ovn?.ips ?? (record === undefined ? port.ips : recorded);
   const network = ovn?.network ?? record?.network ?? guessNetwork(index.records, guest, ips);

@@ -4,12 +4,15 @@ import { rm } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Difference } from '../../../src/operations/restore/differences.ts';
 import type { RestoreResult } from '../../../src/operations/restore/flow.ts';
+import { NBCTL } from '../../../src/operations/restore/northbound.ts';
 import { ChangingCloud, killAt } from './changing-cloud.ts';
 import { MINUTES, scratch, until } from './lab-tools.ts';
 import { assertTenantIntact } from './tenant/tenant.ts';
 import type { TestCloud } from './test-cloud.ts';
 import { soon } from './twin-cloud.ts';
 
+/** The newer instance has it as an allowed address. */
+const VIP = '192.168.77.254';
 const SHORT = ['address attachments', 'grows resized', 'migrates moved', 'newer created'];
 const LONG = [
   'deleted deleted',
@@ -58,6 +61,9 @@ export function restoreSteps(opened: () => TestCloud, form: 'short' | 'long'): v
     await changing.migrate('migrates');
     await changing.tenant.run(`volume set --size 3 ${changing.id('grows')}`);
     await (isLong ? changeEverything(changing) : changing.createServers(['newer']));
+    const [own] = await changing.tenant.json<{ ID: string }[]>(`port list --server ${changing.id('newer')}`);
+    await changing.tenant.run(`port create --network home --fixed-ip ip-address=${VIP} vip`);
+    await changing.tenant.run(`port set --allowed-address ip-address=${VIP} ${own?.ID}`);
     await changing.expectServing([...running, 'newer'], true);
     const { plan } = await restore('--dry-run');
     const named = ({ subject, id }: Difference): string =>
@@ -91,8 +97,13 @@ export function restoreSteps(opened: () => TestCloud, form: 'short' | 'long'): v
     const [port] = await changing.admin.json<{ 'Fixed IP Addresses': { ip_address: string }[] }[]>(
       `port list --device-id ${id}`,
     );
-    const taken = `port create --network home --fixed-ip ip-address=${port?.['Fixed IP Addresses'][0]?.ip_address} thief`;
-    await expect(changing.tenant.run(taken)).rejects.toThrow('already allocated');
+    for (const address of [port?.['Fixed IP Addresses'][0]?.ip_address, VIP]) {
+      const taken = `port create --network home --fixed-ip ip-address=${address} thief`;
+      await expect(changing.tenant.run(taken)).rejects.toThrow('already allocated');
+    }
+    expect(
+      await changing.on('srv1', `${NBCTL} --bare --columns=options find Logical_Switch_Port type=virtual`),
+    ).toContain(VIP);
     await cloud.hastack(`instance adopt ${id}`);
     if (isLong) {
       expect(await status()).toContain(changing.id('loose'));
@@ -131,6 +142,7 @@ export function restoreSteps(opened: () => TestCloud, form: 'short' | 'long'): v
   });
 
   it('all of it can be deleted, and the records then match the cloud', async () => {
+    await changing.tenant.run('port delete vip');
     await changing.remove();
     await until('nothing is left', 120, async () => {
       const left = await changing.on('srv1', 'rbd ls vms; rbd ls volumes');

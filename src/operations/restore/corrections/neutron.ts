@@ -3,6 +3,7 @@
 // Neutron's maintenance worker brings OVN in line with every record whose revision number differs from OVN's:
 // plugins/ml2/drivers/ovn/mech_driver/ovsdb/maintenance.py, check_for_inconsistencies (2025.1).
 import type { Backends, Comparison, Match } from '../comparison.ts';
+import { withVirtualPorts } from '../ports.ts';
 import type { Address, FloatingIp, GuestPort } from '../ports.ts';
 import { NOW, insert, sql, update } from './sql.ts';
 import type { Row, Sql } from './sql.ts';
@@ -14,13 +15,19 @@ const INSTANCE = 'compute:nova';
 export function correctPorts(changed: readonly Match[], { backends, floatingIps }: Comparison): readonly Sql[] {
   const ports = changed.flatMap((match) => match.ports.map((port) => ({ ...match, port })));
   const kept = ports.filter(({ port }) => port.status !== 'lost');
-  const gone = [...kept.map(({ port }) => port), ...floatingIps].flatMap(({ replaces }) => replaces);
+  const gone = [...kept.flatMap(({ port }) => withVirtualPorts(port)), ...floatingIps].flatMap(
+    ({ replaces }) => replaces,
+  );
   return [
     ...gone.flatMap(removePort),
     ...changed.flatMap(({ guest, detachedPorts }) => detachedPorts.flatMap((id) => unbind(id, guest.id))),
     ...kept.flatMap(({ guest, record, port }) => [
       ...(port.status === 'new' ? recordPort(port, (record ?? guest).project) : []),
       ...bind(port.id, guest, backends),
+      ...port.virtualPorts.flatMap((each) => [
+        ...recordPort(each, each.ovn?.project ?? guest.project),
+        ...setBinding(each.id, UNBOUND),
+      ]),
     ]),
     ...floatingIps.flatMap(associate),
   ];

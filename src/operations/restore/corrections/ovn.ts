@@ -5,11 +5,14 @@ import { sh } from '../../../remote/shell.ts';
 import type { Comparison, Match } from '../comparison.ts';
 import { NBCTL, NORTHBOUND } from '../northbound.ts';
 import type { OvnPort } from '../northbound.ts';
+import { withVirtualPorts } from '../ports.ts';
 import type { FloatingIp, GuestPort } from '../ports.ts';
 
 export function correctNorthbound(changed: readonly Match[], { records, floatingIps }: Comparison): string {
   const groups = new Set(records.securityGroups.map(({ id }) => id));
-  const ports = changed.flatMap(({ guest, ports: own }) => own.map((port) => ({ ...port, host: guest.host })));
+  const ports = changed.flatMap(({ guest, ports: own }) =>
+    own.flatMap(withVirtualPorts).map((port) => ({ ...port, host: guest.host })),
+  );
   const commands = [
     ...ports.flatMap(({ replaces }) => replaces.flatMap(removePort)),
     ...ports.flatMap((port) => placePort(port, groups)),
