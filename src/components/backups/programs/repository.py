@@ -209,7 +209,9 @@ class Repository:
             return RepositoryFailure(f"the repository {location} is locked {holder[1] if holder else ''}".strip(), code)
         if any("command failed" in line for line in lines):
             said = [line.split(": ", 1)[1] for line in lines if line.startswith("subprocess ")]
-            return Failure(f"the disk could not be read: {said[-1] if said else lines[-1]}")
+            # If qemu-nbd cannot open the disk, its client only reports a closed connection.
+            said = [line for line in said if line.startswith("qemu-nbd: ")] or said or lines
+            return Failure(f"the disk could not be read: {said[-1]}")
         fatal = next((line for line in lines if line.startswith("Fatal: ")), lines[-1] if lines else f"status {code}")
         if "sftp session" in fatal:
             # restic only knows that ssh has ended.

@@ -122,10 +122,16 @@ class RepositoryTest(Bench):
         self.assertIn("may be raw or qcow2", self.back_up()[0])
         self.assertEqual(self.catalog().layers, {})
 
+    def test_names_why_a_disk_cannot_be_opened(self) -> None:
+        _, path = self.file_volume()
+        run("qemu-img", "rebase", "-u", "-F", "raw", "-b", "missing", path)
+        self.assertIn("Could not open backing file", self.back_up()[0])
+
     def test_gives_way_to_the_owner_and_lists_gaps(self) -> None:
         volume, path = self.file_volume(500)
         # All of it counts as data.
-        run("qemu-img", "rebase", "-u", "-F", "raw", "-b", f'json:{{"driver": "null-co", "size": {500 << 30}}}', path)
+        endless = json.dumps({"file": {"driver": "null-co", "size": 500 << 30}})
+        run("qemu-img", "rebase", "-u", "-F", "raw", "-b", f"json:{endless}", path)
         self.api.volume("rbd")["encrypted"] = True
         call = self.api.call
 
