@@ -15,10 +15,11 @@ import { configFile } from '../resources/config-file.ts';
 import { file } from '../resources/file.ts';
 import { unit } from '../resources/unit.ts';
 import { RECEIVER_PORT } from './logs/component.ts';
-import { CA_FILE } from './oslo/sections.ts';
+import { CA_FILE, TLS_DIRECTORY } from './oslo/sections.ts';
 
 const UPLOAD = 'hastack-log-upload';
 const TARGET = `${UPLOAD}.target`;
+const CERTIFICATE = 'log-upload';
 const FOLLOW = 'hastack-log-files';
 const PROGRAM = '/usr/local/lib/hastack/follow_files.py';
 /** Seconds. Several restarts of an uploader. */
@@ -35,10 +36,19 @@ export default component({
   title: 'Log upload',
   service: 'logs',
   roles: ROLES,
-  after: ['logs'],
+  after: ['certificates', 'logs'],
   startedBy: 'host',
   when: (cluster) => 'logs' in cluster.services,
   packages: ['systemd-journal-remote'],
+  certificates: [
+    {
+      name: CERTIFICATE,
+      owner: 'root',
+      group: 'root',
+      uses: ['internal'],
+      takenUpBy: { unit: TARGET, command: `systemctl try-restart ${TARGET}` },
+    },
+  ],
   steps: [{ on: 'each', resources: (ctx) => [...following(ctx), ...uploading(ctx)] }],
   health: (ctx) =>
     receiversOf(ctx).map((name) => ({
@@ -113,8 +123,8 @@ const UPLOADER: ConfigTree = {
     StartLimitIntervalSec: 0,
   },
   Service: {
-    // `-`: no client certificate.
-    ExecStart: `/usr/lib/systemd/systemd-journal-upload --url=https://%i:${RECEIVER_PORT} --trust=${CA_FILE} --key=- --cert=- --save-state=/var/lib/${UPLOAD}/%i`,
+    LoadCredential: ['key', 'crt'].map((kind) => `${kind}:${TLS_DIRECTORY}/${CERTIFICATE}.${kind}`),
+    ExecStart: `/usr/lib/systemd/systemd-journal-upload --url=https://%i:${RECEIVER_PORT} --trust=${CA_FILE} --key=%d/key --cert=%d/crt --save-state=/var/lib/${UPLOAD}/%i`,
     Restart: 'always',
     RestartSec: '10s',
     // While a receiver is down, the journal gets the uploader's own line and no report of a crash loop.

@@ -3,6 +3,7 @@ import acme from './acme/component.ts';
 import amphora from './amphora/component.ts';
 import aodh from './aodh/component.ts';
 import apt from './apt/component.ts';
+import backendTls from './backend-tls.ts';
 import backupAgent from './backup-agent.ts';
 import backups from './backups/component.ts';
 import base from './base/component.ts';
@@ -86,6 +87,7 @@ export const COMPONENTS = [
   amphora,
   aodh,
   apt,
+  backendTls,
   backupAgent,
   backups,
   base,
@@ -170,6 +172,7 @@ export type ComponentId =
   | 'amphora'
   | 'aodh'
   | 'apt'
+  | 'backend-tls'
   | 'backup-agent'
   | 'backups'
   | 'base'

@@ -291,7 +291,10 @@ export interface Component {
   readonly holdsData?: boolean;
   readonly roles: readonly Role[];
   /** Where it runs, by name, when neither `services.<id>.hosts` nor roles say so: one of several parts of a service. */
-  readonly placedOn?: (cluster: Cluster) => readonly string[];
+  readonly placedOn?: (
+    cluster: Cluster,
+    endpoints: () => readonly Contributed<EndpointContribution>[],
+  ) => readonly string[];
   /** Components whose steps are finished before this one's begin, when both are deployed. */
   readonly after: readonly string[] | ((cluster: Cluster) => readonly string[]);
   /** Deployed only when this says so; default: always. */

@@ -1,6 +1,7 @@
 // What components are given: the cluster, everybody's contributions, secrets and certificates.
 // Pure: secrets and certificates were made before (run/identity/identity.ts) and come in as maps, so that building
 // the desired state twice gives the same result.
+import { backendTlsPort } from '../model/backend-tls.ts';
 import type { Cluster, Host, NetworkUse } from '../model/cluster.ts';
 import { hostNamed, hostsWithRole, isMeasured } from '../model/cluster.ts';
 import type {
@@ -33,12 +34,14 @@ export interface Deployed {
 export function deployedComponents(cluster: Cluster, all: readonly Component[]): readonly Deployed[] {
   return all
     .filter((component) => component.when?.(cluster) ?? true)
-    .map((component) => ({ component, hosts: hostsOf(cluster, component) }))
+    .map((component) => ({ component, hosts: hostsOf(cluster, component, all) }))
     .filter((deployed) => deployed.hosts.length > 0);
 }
 
-function hostsOf(cluster: Cluster, component: Component): readonly Host[] {
-  const listed = component.placedOn?.(cluster) ?? cluster.services[component.id]?.['hosts'];
+function hostsOf(cluster: Cluster, component: Component, all: readonly Component[]): readonly Host[] {
+  const serving = all.filter((each) => each.endpoints !== undefined);
+  const endpoints = () => contributionsOf('endpoint', cluster, deployedComponents(cluster, serving));
+  const listed = component.placedOn?.(cluster, endpoints) ?? cluster.services[component.id]?.['hosts'];
   if (Array.isArray(listed)) return cluster.hosts.filter((host) => listed.includes(host.name));
   return hostsWithRole(cluster, ...component.roles);
 }
@@ -68,14 +71,19 @@ function declared<K extends keyof Contributions>(
   cluster: Cluster,
 ): readonly Contributions[K][] {
   const metrics = isMeasured(cluster) ? (resolve(component.metrics, cluster) ?? []) : [];
+  const endpoints = resolve(component.endpoints, cluster) ?? [];
+  const encrypted = endpoints.flatMap((endpoint) => {
+    const port = backendTlsPort(cluster, endpoint);
+    return port === undefined ? [] : [{ port, use: endpoint.backendUse }];
+  });
   const all: { readonly [P in keyof Contributions]: readonly Contributions[P][] | undefined } = {
     database: resolve(component.databases, cluster),
     serviceUser: component.serviceUsers,
     messageUser: component.messageUsers,
-    endpoint: resolve(component.endpoints, cluster),
+    endpoint: endpoints,
     port: [
       ...(resolve(component.ports, cluster) ?? []),
-      ...metrics.map(({ port, use }) => ({ port, use, protocol: 'tcp', from: 'members' }) as const),
+      ...[...metrics, ...encrypted].map(({ port, use }) => ({ port, use, protocol: 'tcp', from: 'members' }) as const),
     ],
     metrics,
     secret: resolve(component.secrets, cluster),

@@ -199,10 +199,14 @@ describe('on a host', () => {
 
   it('a former log receiver is stopped, and loses its certificate', () => {
     const host = deployedHost('ctl1', whole);
-    host.run(
-      `touch /etc/hastack/tls/logs.crt /var/lib/hastack/stamps/hastack-log-receiver ${host.root}/active/hastack-log-receiver`,
-    );
-    expect([host.apply(), host.log(), host.has('tls/logs.crt')]).toEqual([0, ['hastack-log-receiver.service'], false]);
+    const units = ['hastack-log-receiver', 'hastack-log-tls'];
+    for (const name of units) host.run(`touch /var/lib/hastack/stamps/${name} ${host.root}/active/${name}`);
+    host.run('touch /etc/hastack/tls/logs.crt');
+    expect([host.apply(), host.log(), host.has('tls/logs.crt')]).toEqual([
+      0,
+      units.map((name) => `${name}.service`),
+      false,
+    ]);
   });
 
   it('Pacemaker cannot leave the spec while the host fences itself', () => {

@@ -54,7 +54,8 @@ function spareCertificates({ cluster, deployed }: ContextInput, host: string): R
   for (const other of absentFrom(here)) {
     for (const { name, takenUpBy } of contributionsOf('certificate', cluster, [other])) {
       // A unit that hastack writes itself, as the log receiver's, is not among those of the packages.
-      const units = other.component.units ?? (takenUpBy === undefined ? [] : [fullUnitName(takenUpBy.unit)]);
+      const reader = takenUpBy === undefined ? [] : [fullUnitName(takenUpBy.unit)];
+      const units = takenUpBy?.unit.startsWith('hastack-') === true ? reader : (other.component.units ?? reader);
       if (units.length > 0 && !wanted.has(name)) spare.set(name, [...(spare.get(name) ?? []), ...units]);
     }
   }

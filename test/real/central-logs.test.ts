@@ -37,6 +37,21 @@ describe.skipIf(TWINS === undefined)('central logs', { timeout: 20 * MINUTES }, 
     await hastack('plan', '--detailed-exitcode', '--lab', SPEC);
   });
 
+  it('are accepted only from a host with its certificate, and kept in a journal for each host', async () => {
+    const upload = async (login: string) =>
+      on(
+        'ctl3',
+        `printf '__REALTIME_TIMESTAMP=%s000000\\n__MONOTONIC_TIMESTAMP=1\\nMESSAGE=by hand\\n\\n' $(date +%s) |
+curl -s -o /dev/null -w '%{http_code}' ${login} -H 'Content-Type: application/vnd.fdo.journal' --data-binary @- https://10.10.1.11:19532/upload || :`,
+      );
+    const forge =
+      'openssl req -x509 -newkey ed25519 -nodes -subj /CN=ctl3 -keyout - -out - >/tmp/forged.pem 2>/dev/null';
+    await on('ctl3', forge);
+    expect([await upload(''), await upload('--cert /tmp/forged.pem')]).toEqual(['000', '000']);
+    expect(await upload('--cert /etc/hastack/tls/log-upload.crt --key /etc/hastack/tls/log-upload.key')).toBe('202');
+    expect(await on('ctl1', `ls ${COPIES_DIRECTORY}`)).toMatch(/remote-127\.10\.1\.12\.[^]*remote-127\.10\.1\.13\./);
+  });
+
   it('find a request by its id', async () => {
     const ask = 'curl -si "http://$(sed -n "s/^http-socket = //p" /etc/keystone/keystone-uwsgi.ini)/v3/users"';
     const [, id = ''] = /^x-openstack-request-id: (\S+)/im.exec(await on('ctl3', ask)) ?? [];

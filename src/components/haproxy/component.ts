@@ -46,7 +46,7 @@ export default component({
   title: 'HAProxy',
   roles: ['control', 'balancer'],
   // Of a pair that grows, the old way to the databases holds until Galera has them.
-  after: (cluster) => ['certificates', 'acme', 'firewall', ...(hasMirror(cluster) ? ['galera'] : [])],
+  after: (cluster) => ['certificates', 'acme', 'firewall', 'backend-tls', ...(hasMirror(cluster) ? ['galera'] : [])],
   when: (cluster) => 'haproxy' in cluster.services,
   packages: ['haproxy', 'socat'],
   units: ['haproxy.service'],

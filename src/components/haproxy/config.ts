@@ -2,6 +2,7 @@
 // holds a VIP serves everything; stick tables are shared over `peers`.
 // Manual: https://docs.haproxy.org/3.0/configuration.html
 import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
+import { backendTlsPort } from '../../model/backend-tls.ts';
 import { isMeasured } from '../../model/cluster.ts';
 import type { Contributed, EndpointContribution, HostContext } from '../../model/component.ts';
 import { challengeFrontends, challengeLines } from './acme-challenge.ts';
@@ -256,7 +257,7 @@ function serverLines(ctx: HostContext, endpoint: Contributed<EndpointContributio
   return hosts.map((host, index) => [
     'server',
     host,
-    serverAddress(ctx, endpoint, host),
+    ...serverAddress(ctx, endpoint, host),
     'check',
     ...(endpoint.check.kind === 'http' && endpoint.check.port !== undefined
       ? ['port', String(endpoint.check.port)]
@@ -276,15 +277,19 @@ function lastResortLines(ctx: HostContext, endpoint: Contributed<EndpointContrib
   const servers = endpoint.hosts.map((host) => [
     'server',
     `${host}-unchecked`,
-    serverAddress(ctx, endpoint, host),
+    ...serverAddress(ctx, endpoint, host),
     ...serverLimit(requestsAtOnce(ctx, endpoint, host)),
     'backup',
   ]);
   return [['option', 'allbackups'], ...servers];
 }
 
-function serverAddress(ctx: HostContext, endpoint: Contributed<EndpointContribution>, host: string): string {
-  return `${ctx.addressOf(host, endpoint.backendUse)}:${endpoint.backendPort ?? endpoint.port}`;
+/** A request for this host's own server does not cross the network, and needs no TLS. */
+function serverAddress(ctx: HostContext, endpoint: Contributed<EndpointContribution>, host: string): Line {
+  const address = ctx.addressOf(host, endpoint.backendUse);
+  const tlsPort = host === ctx.host.name ? undefined : backendTlsPort(ctx.cluster, endpoint);
+  if (tlsPort === undefined) return [`${address}:${endpoint.backendPort ?? endpoint.port}`];
+  return [`${address}:${tlsPort}`, 'ssl', 'verify', 'required', 'ca-file', 'ca.crt', 'verifyhost', host];
 }
 
 function serverLimit(requests: number | undefined): Line {

@@ -30,6 +30,9 @@ const TOKEN = { expiration: 14_400, window: 172_800 } as const;
  */
 const PAIR_CACHE = { memcache_dead_retry: 3 } as const;
 
+/** A cached token holds its own id, and would cross the network in clear to memcached. Its user and roles stay cached. */
+const UNCACHED = { caching: false } as const;
+
 /** Seconds for which a token must be readable after it was issued, an hour more for clocks and caches. */
 export function readableFor(ctx: TimerContext): number {
   const option = (name: string, rendered: number): number =>
@@ -50,7 +53,7 @@ export function keystoneConf(ctx: HostContext): ConfigTree {
     cache: { ...cacheSection(ctx), ...(hasMirror(ctx.cluster) ? PAIR_CACHE : {}) },
     // As much as bcrypt reads. With more Keystone warns at every log-in.
     identity: { max_password_length: 72, ...domains },
-    token: { provider: 'fernet', expiration: TOKEN.expiration },
+    token: { provider: 'fernet', expiration: TOKEN.expiration, ...(ctx.cluster.tls.backends ? UNCACHED : {}) },
     // Rotated by hastack on all hosts together, never by keystone-manage on one: it says how many keys are needed.
     fernet_tokens: { key_repository: FERNET_KEYS, max_active_keys: 3 },
     credential: { key_repository: CREDENTIAL_KEYS },

@@ -1,7 +1,8 @@
 // The receivers of central logs: systemd-journal-remote keeps a journal for each other host, within a disk limit.
-// Receivers are independent, and each is sent everything (log-upload.ts). Debian builds the program without GnuTLS: it
-// encrypts but cannot check client certificates, so the firewall decides who may send.
+// Receivers are independent, and each is sent everything (log-upload.ts). Debian builds the program without GnuTLS, so it
+// cannot check client certificates. A TLS proxy does that, and admits only the hosts of the spec.
 // Manuals: systemd-journal-remote(8), journal-remote.conf(5)
+import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
 import { COPIES_DIRECTORY, logLimitsMiB } from '../../model/central-logs.ts';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
@@ -11,8 +12,17 @@ import { configFile } from '../../resources/config-file.ts';
 import { directory } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { CA_FILE, TLS_DIRECTORY } from '../oslo/sections.ts';
+import { TLS_PROXY_PACKAGE, proxyCertificate, tlsBind, tlsProxy } from '../shared/tls-proxy.ts';
+import type { TlsProxy } from '../shared/tls-proxy.ts';
 
 export const RECEIVER_PORT = 19_532;
+const PLAIN = '127.0.0.1:19533';
+const PROXY: TlsProxy = {
+  unit: 'hastack-log-tls',
+  certificate: 'logs',
+  description: 'Authenticates the senders of logs',
+  nice: 10,
+};
 const UNIT = 'hastack-log-receiver';
 const USER = 'systemd-journal-remote';
 /** Every systemd-journal-remote reads DROP_INS, and another one would delete its journals down to our limit. */
@@ -26,19 +36,15 @@ export default component({
   after: ['certificates', 'firewall'],
   startedBy: 'host',
   when: (cluster) => 'logs' in cluster.services,
-  packages: ['systemd-journal-remote'],
+  packages: ['systemd-journal-remote', TLS_PROXY_PACKAGE.name],
+  units: [TLS_PROXY_PACKAGE.unit],
   ports: [{ port: RECEIVER_PORT, protocol: 'tcp', use: 'internal', from: 'members' }],
-  certificates: [
-    {
-      name: 'logs',
-      owner: 'root',
-      group: USER,
-      uses: ['internal'],
-      takenUpBy: { unit: UNIT, command: `systemctl try-restart ${UNIT}` },
-    },
-  ],
+  certificates: [proxyCertificate(PROXY)],
   steps: [{ on: 'each', inTurn: true, resources }],
-  health: (ctx) => [{ name: 'log receiver answers', script: answers(ctx.address('internal')), restarts: UNIT }],
+  health: (ctx) => [
+    { name: 'log receiver answers', script: `${answers([`http://${PLAIN}/`])}\n${SIZE}`, restarts: UNIT },
+    { name: 'log receiver accepts senders', script: asSender(ctx.address('internal')), restarts: PROXY.unit },
+  ],
   // Users do not notice its failure.
   failure: () => [],
 });
@@ -46,12 +52,7 @@ export default component({
 function resources(ctx: HostContext): readonly Resource[] {
   const { maxUse, maxFileSize } = logLimitsMiB(ctx.cluster);
   const notifies = [`unit:${UNIT}`] as const;
-  const options = [
-    `--listen-https=${ctx.address('internal')}:${RECEIVER_PORT}`,
-    `--key=${TLS_DIRECTORY}/logs.key`,
-    `--cert=${TLS_DIRECTORY}/logs.crt`,
-    `--output=${COPIES_DIRECTORY}`,
-  ];
+  const options = [`--listen-http=${PLAIN}`, `--output=${COPIES_DIRECTORY}`];
   return [
     directory({ path: SETTINGS }),
     directory({ path: DROP_INS }),
@@ -89,13 +90,35 @@ function resources(ctx: HostContext): readonly Resource[] {
       notifies,
     }),
     unit(UNIT),
+    ...tlsProxy(ctx, PROXY, [senders(ctx)]),
   ];
 }
 
+/** The receiver keeps a journal for each source address, so each sender connects from a loopback address of its own. */
+function senders(ctx: HostContext): HaproxySection {
+  const servers = ctx.members('log-upload').map(({ name }) => {
+    const source = ctx.addressOf(name, 'internal').replace(/^\d+/, '127');
+    // With weight 0, a certificate with another name gets no server.
+    return ['server', name, PLAIN, 'source', source, 'weight', '0'];
+  });
+  const bind = tlsBind(PROXY, `${ctx.address('internal')}:${RECEIVER_PORT}`);
+  const lines = [
+    [...bind, 'verify', 'required', 'ca-file', 'ca.crt'],
+    ['use-server', '%[ssl_c_s_dn(cn)]', 'if', 'TRUE'],
+  ];
+  return { keyword: 'listen', name: 'senders', lines: [...lines, ...servers] };
+}
+
+const SIZE = `echo "$(du -sh ${COPIES_DIRECTORY} | cut -f 1) of logs"`;
+
+function asSender(address: string): string {
+  const tls = ['--cacert', CA_FILE, '--cert', `${TLS_DIRECTORY}/${PROXY.certificate}.pem`];
+  return `${answers([...tls, `https://${address}:${RECEIVER_PORT}/`])}\necho 'with a certificate'`;
+}
+
 /** It refuses everything but an upload, with 406. */
-function answers(address: string): string {
-  const ask = sh`curl --silent --show-error --noproxy '*' --max-time 8 --cacert ${CA_FILE} --output /dev/null --write-out '%{http_code}' ${`https://${address}:${RECEIVER_PORT}/`}`;
+function answers(request: readonly string[]): string {
+  const ask = sh`curl --silent --show-error --noproxy '*' --max-time 8 --output /dev/null --write-out '%{http_code}' ${request}`;
   return `said=$(${ask} 2>&1)
-[ "$said" = 406 ] || { echo "$said" | head -n 1; exit 1; }
-echo "$(du -sh ${COPIES_DIRECTORY} | cut -f 1) of logs"`;
+[ "$said" = 406 ] || { echo "$said" | head -n 1; exit 1; }`;
 }

@@ -12,14 +12,8 @@ export default specRule({
   severity: 'warning',
   impact: 'It is left out: what needs it is not there for users.',
   source: 'the list of services of this version',
-  reads: ['preset', 'services', 'hosts', 'tls'],
-  check: (input) => [
-    ...withoutCompute(input),
-    ...withoutStore(input),
-    ...serviceHits(input),
-    ...optionHits(input),
-    ...tlsHits(input),
-  ],
+  reads: ['preset', 'services', 'hosts'],
+  check: (input) => [...withoutCompute(input), ...withoutStore(input), ...serviceHits(input), ...optionHits(input)],
 });
 
 /** The cluster has no hosts for instances. */
@@ -95,18 +89,6 @@ function optionHits({ spec, preset }: RuleInput): readonly Hit[] {
       return option === 'vip' && SERVICES[name].atVip !== true ? [vipHit(name)] : [];
     });
   });
-}
-
-function tlsHits({ cluster }: RuleInput): readonly Hit[] {
-  if (!cluster.tls.backends) return [];
-  return [
-    {
-      path: ['tls', 'backends'],
-      impact: 'The option has no effect: tokens cross the internal network unencrypted.',
-      message: 'This version does not encrypt traffic between HAProxy and the API servers.',
-      remediation: 'Keep the internal network private, and remove the line.',
-    },
-  ];
 }
 
 function modeHit(name: ServiceName, mode: string): Hit {

@@ -126,7 +126,9 @@ function targets(given: Given): readonly string[] {
   return countOf(given) < ENOUGH ? [] : [availability('keepalived', 'host')];
 }
 
-const LAST = `# age public keys (from age-keygen) of other operators who may decrypt the secrets and the state.
+const LAST = `tls: { backends: true }             # also encrypt between the load balancers and the API servers
+
+# age public keys (from age-keygen) of other operators who may decrypt the secrets and the state.
 # recipients: [age1...]
 
 # ssh: { user: debian }             # default: root; any other user needs passwordless sudo

@@ -107,14 +107,6 @@ const SERVICES: readonly RuleCase[] = [
     follow: [['{ mode: active-standby }', '{}']],
   },
   {
-    rule: 'not-deployable',
-    why: 'TLS to the backends',
-    edits: [['\nservices:', '\ntls: { backends: true }\nservices:']],
-    line: 'backends:',
-    says: /does not encrypt/,
-    follow: [['tls: { backends: true }', '']],
-  },
-  {
     rule: 'mirror-hosts',
     why: 'three servers',
     edits: [['  keystone: {', '  drbd: true\n  keystone: {']],

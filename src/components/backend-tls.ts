@@ -1,0 +1,67 @@
+// `tls.backends`: a TLS proxy on every API host, through which the load balancers of other hosts reach its servers.
+// The servers themselves do not change, so a running cloud switches with a reload of the load balancers.
+import type { HaproxySection } from '../formats/haproxy-cfg-write.ts';
+import { backendTlsPort } from '../model/backend-tls.ts';
+import { component } from '../model/component.ts';
+import type { HostContext } from '../model/component.ts';
+import { TLS_PROXY_PACKAGE, proxyCertificate, tlsBind, tlsProxy } from './shared/tls-proxy.ts';
+import type { TlsProxy } from './shared/tls-proxy.ts';
+
+/** The handshake counts towards the load balancers' short connect timeout, so it must not wait for the CPU. */
+const PROXY: TlsProxy = {
+  unit: 'hastack-backend-tls',
+  certificate: 'backend-tls',
+  description: 'TLS for the API servers of this host',
+  nice: -10,
+};
+const HEALTH_PORT = 18_404;
+
+/**
+ * The load balancers send a POST to another server only if the connection failed. So while a server is down, the proxy
+ * refuses the handshake. Their own checks are the traffic that it observes; its checks only notice the server's return.
+ */
+const OBSERVED =
+  'observe layer4 error-limit 1 on-error mark-down check inter 1h fastinter 200ms downinter 200ms rise 1';
+
+export default component({
+  id: 'backend-tls',
+  title: 'TLS to the API servers',
+  roles: [],
+  placedOn: (_cluster, endpoints) => endpoints().flatMap(({ mode, hosts }) => (mode === 'http' ? hosts : [])),
+  after: ['certificates', 'firewall'],
+  startedBy: 'host',
+  when: ({ tls }) => tls.backends,
+  packages: [TLS_PROXY_PACKAGE.name],
+  units: [TLS_PROXY_PACKAGE.unit],
+  certificates: [proxyCertificate(PROXY)],
+  steps: [{ on: 'each', resources: (ctx) => tlsProxy(ctx, PROXY, [health(ctx), ...listeners(ctx)]) }],
+  health: (ctx) => [
+    { name: 'TLS proxy answers', answers: `https://${healthAddress(ctx)}/alive`, restarts: PROXY.unit },
+  ],
+  // To the load balancers, its failure is that of the host's API servers.
+  failure: () => [],
+});
+
+function healthAddress(ctx: HostContext): string {
+  return `${ctx.address('internal')}:${HEALTH_PORT}`;
+}
+
+function health(ctx: HostContext): HaproxySection {
+  const lines = [['mode', 'http'], tlsBind(PROXY, healthAddress(ctx)), ['monitor-uri', '/alive']];
+  return { keyword: 'frontend', name: 'health', lines };
+}
+
+function listeners(ctx: HostContext): readonly HaproxySection[] {
+  return ctx.contributions('endpoint').flatMap((endpoint) => {
+    const { name, hosts, backendUse, port, backendPort = port } = endpoint;
+    const tlsPort = backendTlsPort(ctx.cluster, endpoint);
+    if (tlsPort === undefined || !hosts.includes(ctx.host.name)) return [];
+    const address = ctx.address(backendUse);
+    const lines = [
+      tlsBind(PROXY, `${address}:${tlsPort}`),
+      ['tcp-request', 'connection', 'reject', 'if', '{', `nbsrv(${name})`, 'eq', '0', '}'],
+      ['server', 'local', `${address}:${backendPort}`, ...OBSERVED.split(' ')],
+    ];
+    return [{ keyword: 'listen', name, lines }];
+  });
+}
