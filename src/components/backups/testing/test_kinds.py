@@ -1,6 +1,7 @@
 """Each kind of repository, on a real server, with the options and files that the component renders from a spec."""
 import json
 import secrets
+import tempfile
 from pathlib import Path
 from unittest.mock import patch
 
@@ -123,8 +124,8 @@ class KindsTest(Bench):
         self.assert_fails("Connection refused")
 
     def test_a_mounted_path(self) -> None:
-        vault = self.directory / "vault"
-        vault.mkdir()
+        # The tests' own directory may be a mount.
+        vault = Path(self.enterContext(tempfile.TemporaryDirectory(dir="/var")))
         self.apply(f"{vault}/campus")
         self.assert_fails("mount the storage")
         self.assertEqual(list(vault.iterdir()), [])
