@@ -17,6 +17,7 @@ import { specArgument } from './spec-argument.ts';
 interface ApplyFlags extends OsCloudFlag {
   readonly cloud?: boolean;
   readonly breakLock?: boolean;
+  readonly overwriteChanges?: boolean;
   readonly ignoreHostChecks?: boolean;
 }
 
@@ -30,10 +31,11 @@ const planArgument = {
 export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
   brief: 'Deploy the spec to the hosts',
   usage:
-    '[--cloud [--os-cloud NAME]] [--yes] [--break-lock] [--ignore-host-checks] [--limit HOST,…] [--lab] [SPEC [PLANFILE]]',
+    '[--cloud [--os-cloud NAME]] [--yes] [--break-lock] [--overwrite-changes] [--ignore-host-checks] [--limit HOST,…] [--lab] [SPEC [PLANFILE]]',
   description: [
     'Deploys and changes, in order, members of a quorum one at a time and only while the others are healthy.',
     'If interrupted, run it again to resume. Bootstrap steps never overwrite data: exit 4 names `recover`.',
+    'It fetches newer secrets, and stops (exit 1) if another operator has applied changes that your spec lacks, even with --yes.',
     'A new host first gets the checks of `check --hosts`; a fault that would break its deployment stops the run (exit 1).',
     'On a terminal it shows the plan and asks first, unless --yes is given, a PLANFILE is applied or --lab is used.',
     'In scripts it does not ask; a plan that deletes data is refused there without --yes (exit 1, nothing changed).',
@@ -55,6 +57,7 @@ export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
     cloud: toggle('Only the OpenStack resources under `cloud:`'),
     osCloud: osCloudFlag,
     breakLock: toggle('Take the lock from a run on another machine that is gone for good'),
+    overwriteChanges: toggle('Apply this spec even if that undoes changes by other operators'),
     ignoreHostChecks: toggle('Deploy new hosts even if the host checks find a critical fault'),
   },
   positional: { kind: 'tuple', parameters: [specArgument, planArgument] },

@@ -13,6 +13,9 @@ export async function plannedCloud(
   file: string,
 ): Promise<PlannedCloud | { readonly entered: number }> {
   const emit: Emit = () => undefined;
+  const warn: Emit = (event) => {
+    if (event.event === 'warning') call.world.stderr.write(`warning: ${event.message}\n`);
+  };
   if (!(await isClusterSpec(call.world, file))) {
     const [work, { planCloud }] = await Promise.all([
       otherCloud(call, file, emit),
@@ -23,7 +26,7 @@ export async function plannedCloud(
   const prepared = await prepareRun(call, { spec: file, command: 'plan', emit });
   if ('entered' in prepared) return prepared;
   const { planCloudFlow } = await import('../operations/cloud/flow.ts');
-  return planCloudFlow(prepared.input);
+  return planCloudFlow({ ...prepared.input, emit: warn });
 }
 
 interface Filling {

@@ -38,6 +38,7 @@ export async function prepareRun(call: Call<object>, request: Request): Promise<
     clock: world.clock,
     random: world.randomBytes,
     emit: request.emit,
+    ...('overwriteChanges' in flags && flags.overwriteChanges === true ? { overwriteChanges: true } : {}),
   };
   if (flags.lab) {
     const entry = await shortEntry(call, request.spec);
@@ -93,7 +94,7 @@ async function shortEntry({ flags, world, argv }: Call<object>, spec: string): P
 async function prepareLabRun(
   call: Call<object>,
   request: Request,
-  common: Pick<RunInput, 'command' | 'typed' | 'clock' | 'random' | 'emit'>,
+  common: Pick<RunInput, 'command' | 'typed' | 'clock' | 'random' | 'emit' | 'overwriteChanges'>,
 ): Promise<Prepared> {
   const [{ openTwins }, { entryToLab }, { sshConfigForLab }] = await Promise.all([
     import('./lab/twins.ts'),

@@ -8,6 +8,7 @@ import { currentOwner, isOwnerGone } from '../store/lock-owner.ts';
 import { managerOf } from './managed-units.ts';
 import type { Managing } from './managed-units.ts';
 import type { Run } from './run.ts';
+import { requireUnchanged } from './sync/fetch.ts';
 
 export interface LockWish {
   /** Hosts that do not count for the majority: given up. */
@@ -45,6 +46,13 @@ export async function lockCluster(
         breakLock,
         failsHosts,
       });
+  try {
+    // Repairs and maintenance deploy nothing, and go on between a colleague's applies.
+    if (!held && run.synced.use !== 'reads') await requireUnchanged(run, sessions);
+  } catch (error) {
+    await lock.release();
+    throw error;
+  }
   const managing = managerStays ? undefined : managerOf(run.context.deployed);
   if (managing === undefined) return lock;
   const release = await keepAway(engine, sessions, managing);

@@ -5,7 +5,7 @@ import { COMPONENTS } from '../components/registry.gen.ts';
 import { HastackError } from '../model/error.ts';
 import type { Transport } from '../remote/transport.ts';
 import { secretsIfThere } from '../store/secrets.ts';
-import type { SecretReader } from '../store/secrets.ts';
+import type { ListedSecrets } from '../store/secrets.ts';
 import { hasSecrets, stateLayout } from '../store/state-directory.ts';
 import type { ContextInput, Deployed } from './context.ts';
 import { clusterComponents } from './desired.ts';
@@ -17,7 +17,7 @@ export interface Observation {
   readonly input: RunInput;
   readonly deployed: readonly Deployed[];
   /** Undefined: this machine has no state of the cluster. */
-  readonly secrets: SecretReader | undefined;
+  readonly secrets: ListedSecrets | undefined;
   readonly transport: Transport;
 }
 
@@ -35,7 +35,7 @@ export function healthContext({ input: { cluster }, deployed }: Observation): Co
   return { cluster, deployed, identity: { secrets: new Map(), certificates: new Map(), caCertificate: '' } };
 }
 
-async function secretsHere({ cluster, stateRoot, random }: RunInput): Promise<SecretReader | undefined> {
+async function secretsHere({ cluster, stateRoot, random }: RunInput): Promise<ListedSecrets | undefined> {
   const state = stateLayout(stateRoot);
   const { secrets, identity } = state;
   const found = await secretsIfThere({ secrets, identity, recipients: cluster.recipients, random });

@@ -22,6 +22,8 @@ import type { Renewals, UserCertificate } from './identity/identity.ts';
 import { journalOf } from './run-journal.ts';
 import type { RunOutcome } from './run-journal.ts';
 import { mayBeginState } from './missing-state.ts';
+import { fetchState } from './sync/fetch.ts';
+import type { SpecUse, Synced } from './sync/fetch.ts';
 import { transportTo } from './transport.ts';
 
 export interface RunInput {
@@ -52,6 +54,8 @@ export interface RunInput {
   readonly specText?: string;
   /** Its `cloud.files` and rosters, for the same copy. */
   readonly specFiles?: ReadonlyMap<string, Uint8Array>;
+  /** Go on even if that undoes changes which other operators have applied. */
+  readonly overwriteChanges?: boolean;
   /** What the cloud shall hold for its users; absent: the spec does not speak of it. */
   readonly cloud?: readonly WantedObject[];
   /** For usage reports; courses that have ended are among them. */
@@ -79,6 +83,7 @@ export interface Run {
   readonly input: RunInput;
   readonly state: StateDirectory;
   readonly keeper: Secrets;
+  readonly synced: Synced;
   readonly engine: EngineContext;
   /** What components were given; for health checks and predictions. */
   readonly context: ContextInput;
@@ -92,6 +97,8 @@ export interface RunOptions<T> {
    * what is due.
    */
   readonly begins?: boolean;
+  /** Decides whether changes by other operators stop it; `reads` unless given. */
+  readonly spec?: SpecUse;
   /** For the journal, where the run does not say itself how it ended; absent: well, without changes. */
   readonly outcome?: (result: T) => RunOutcome;
 }
@@ -100,12 +107,12 @@ export interface RunOptions<T> {
 export async function withRun<T>(
   input: RunInput,
   act: (run: Run) => Promise<T>,
-  { begins = false, outcome = () => ({ ok: true, changed: 0 }) }: RunOptions<T> = {},
+  { begins = false, spec = 'reads', outcome = () => ({ ok: true, changed: 0 }) }: RunOptions<T> = {},
 ): Promise<T> {
   const state = openStateDirectory(input.stateRoot);
   const journal = journalOf(input, state.runs);
   try {
-    const run = await openRun({ ...input, emit: journal.emit }, { state, id: journal.id, begins });
+    const run = await openRun({ ...input, emit: journal.emit }, { state, id: journal.id, begins, spec });
     const result = await act(run);
     journal.ended(outcome(result));
     return result;
@@ -117,12 +124,17 @@ export async function withRun<T>(
   }
 }
 
-async function openRun(
-  input: RunInput,
-  { state, id, begins }: { readonly state: StateDirectory; readonly id: string; readonly begins: boolean },
-): Promise<Run> {
+interface Opening {
+  readonly state: StateDirectory;
+  readonly id: string;
+  readonly begins: boolean;
+  readonly spec: SpecUse;
+}
+
+async function openRun(input: RunInput, { state, id, begins, spec }: Opening): Promise<Run> {
   const { clock, random, emit, signal } = input;
   const keeper = await secretsOf(input, state, begins);
+  const synced = await fetchState(input, keeper, spec);
   const identified = await identify(input, keeper, begins ? WHAT_IS_DUE : NO_RENEWAL);
   const transport = transportTo(input);
   return {
@@ -130,6 +142,7 @@ async function openRun(
     input,
     state,
     keeper,
+    synced,
     engine: { transport, kinds: resourceKinds, clock, random, emit, ...(signal === undefined ? {} : { signal }) },
     ...identified,
     started: clock.monotonic(),

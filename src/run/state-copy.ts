@@ -1,57 +1,98 @@
 // Every control host has an encrypted copy of the operator's state (decision 5), so that it is not on one laptop only:
-// /var/lib/hastack/state/CLUSTER.age, 0600. Hosts without one get it before an apply changes anything, so that no other
-// machine takes them for blank; all get the present one after a successful apply. Written only where it differs: a run
-// that changes nothing writes nothing. A host that cannot take it is a warning, never a failure of the run.
-import type { Run } from './run.ts';
+// /var/lib/hastack/state/CLUSTER.age, 0600, and beside it one line about it in CLUSTER.age.sum. This file reads and writes
+// them, and tells which is the newest; sync/ compares them with the state directory.
 import { onHosts } from '../engine/parallel.ts';
+import type { HostOutcomes } from '../engine/parallel.ts';
 import { sha256Hex } from '../lib/hash.ts';
 import { HastackError } from '../model/error.ts';
 import { quote, sh } from '../remote/shell.ts';
 import type { Session } from '../remote/transport.ts';
 import { STATE_COPIES as DIRECTORY, stateCopyPath as copyPath } from '../model/host-state.ts';
-import { sealedState } from '../store/state-bundle.ts';
-import type { SealedState } from '../store/state-bundle.ts';
+import type { Revision } from '../store/state-history.ts';
 
 const SECONDS = 20;
 
-/** `missing`: only to hosts that have none. What an apply that may fail leaves behind must not push out a good copy. */
-export async function copyState(
-  run: Run,
-  sessions: ReadonlyMap<string, Session>,
-  to: 'all' | 'missing' = 'all',
-): Promise<void> {
-  const { input, state, desired, engine } = run;
-  const sealed = sealedState({
-    cluster: input.cluster.name,
-    secrets: state.secrets,
-    knownHosts: input.access?.knownHosts ?? state.knownHosts,
-    specText: input.specText,
-    specFiles: input.specFiles,
-  });
-  if (sealed === undefined) return;
-  const may = (host: string): boolean => sessions.has(host) && input.limit?.includes(host) !== false;
-  const { failed } = await onHosts({}, desired.lockHosts.filter(may), async (host) => {
-    const session = sessions.get(host);
-    if (session === undefined) return;
-    await copyTo(session, { sealed, cluster: input.cluster.name, now: engine.clock.now(), to });
-  });
-  for (const [host, error] of failed) {
-    engine.emit({ event: 'warning', host, message: `no copy of the state was left there: ${error.message}` });
-  }
+export interface KeptCopy {
+  /** What it is a copy of; empty: there is none. */
+  readonly hash: string;
+  /** When it was made, ISO 8601. */
+  readonly time: string;
+  /** It is as it was written. */
+  readonly whole: boolean;
+  /** Absent: a release without history wrote it. */
+  readonly revision?: Pick<Revision, 'serial' | 'id' | 'by'>;
 }
 
-interface Copy {
-  readonly sealed: SealedState;
+/** Of a copy without history, its content. */
+export function idOf({ revision, hash }: KeptCopy): string {
+  return revision?.id ?? hash;
+}
+
+export async function lookAtCopies(
+  sessions: readonly Session[],
+  cluster: string,
+  signal?: AbortSignal,
+): Promise<HostOutcomes<KeptCopy>> {
+  return onSessions(sessions, async (session) => lookAtCopy(session, cluster, signal));
+}
+
+export async function onSessions<T>(
+  sessions: readonly Session[],
+  work: (session: Session) => Promise<T>,
+): Promise<HostOutcomes<T>> {
+  const tasks = new Map(sessions.map((session) => [session.host, async () => work(session)]));
+  return onHosts({}, [...tasks.keys()], async (host) => (await tasks.get(host)?.()) as T);
+}
+
+/**
+ * The highest serial number. Two revisions share one if a run was killed before a majority had its copy, so the one on more
+ * hosts counts. A release without history drops the number: its copy is the newest if it was made later.
+ */
+export function newestCopy(copies: Iterable<KeptCopy>): KeptCopy | undefined {
+  const whole = [...copies].filter((copy) => copy.whole).toSorted((a, b) => (a.time < b.time ? 1 : -1));
+  const hosts = (copy: KeptCopy): number => whole.filter((each) => idOf(each) === idOf(copy)).length;
+  const [numbered] = whole
+    .filter(({ revision }) => revision !== undefined)
+    .toSorted((a, b) => (b.revision?.serial ?? 0) - (a.revision?.serial ?? 0) || hosts(b) - hosts(a));
+  const plain = whole.find(({ revision }) => revision === undefined);
+  return plain !== undefined && plain.time > (numbered?.time ?? '') ? plain : numbered;
+}
+
+export async function lookAtCopy(session: Session, cluster: string, signal?: AbortSignal): Promise<KeptCopy> {
+  return parseCopy((await session.run({ text: lookScript(cluster), timeout: SECONDS }, signal)).stdout);
+}
+
+/** Prints what the copy says of itself, the sum of the file as it is, and the line that a killed write has left. */
+function lookScript(cluster: string): string {
+  const path = copyPath(cluster);
+  return sh`cat ${`${path}.sum`} 2>/dev/null || echo none; sha256sum ${path} 2>/dev/null || :; cat ${`${path}.sum.tmp`} 2>/dev/null || :`;
+}
+
+export function parseCopy(output: string): KeptCopy {
+  const [kept = '', sum = '', unfinished = ''] = output.split('\n');
+  const fits = (line: string): boolean => sum !== '' && line.split(' ')[1] === sum.split(' ')[0];
+  const about = fits(unfinished) ? unfinished : kept;
+  const [hash = '', , time = '', serial = '', id = '', by = ''] = about.split(' ');
+  const revision = /^\d+$/.test(serial) ? { revision: { serial: Number(serial), id, by } } : {};
+  return { hash: time === '' ? '' : hash, time, whole: fits(about), ...revision };
+}
+
+export async function readCopy(session: Session, cluster: string, signal?: AbortSignal): Promise<string> {
+  return (await session.run({ text: sh`cat ${copyPath(cluster)}`, timeout: SECONDS }, signal)).stdout;
+}
+
+export interface NewCopy {
   readonly cluster: string;
-  readonly now: number;
-  readonly to: 'all' | 'missing';
+  readonly hash: string;
+  /** Encrypted. */
+  readonly text: string;
+  readonly revision: Revision;
 }
 
-async function copyTo(session: Session, { sealed, cluster, now, to }: Copy): Promise<void> {
-  const kept = await lookAtCopy(session, cluster);
-  if (kept.whole && (to === 'missing' || kept.hash === sealed.hash)) return;
-  const text = await sealed.seal();
-  const about = `${sealed.hash} ${sha256Hex(text)} ${new Date(now).toISOString()}`;
+export async function writeCopy(session: Session, { cluster, hash, text, revision }: NewCopy): Promise<void> {
+  const { time, serial, id, by = '' } = revision;
+  // Earlier releases read the first three words.
+  const about = [hash, sha256Hex(text), time, serial, id, by.replaceAll(/\s/g, '_')].join(' ');
   const result = await session.run({ text: writeScript(cluster, text, about), timeout: SECONDS });
   if (result.code === 0) return;
   throw new HastackError({
@@ -62,49 +103,21 @@ async function copyTo(session: Session, { sealed, cluster, now, to }: Copy): Pro
   });
 }
 
-export interface KeptCopy {
-  /** What it is a copy of; empty: there is none. */
-  readonly hash: string;
-  /** When it was made, ISO 8601. */
-  readonly time: string;
-  /** It is as it was written. */
-  readonly whole: boolean;
-}
-
-export async function lookAtCopy(session: Session, cluster: string, signal?: AbortSignal): Promise<KeptCopy> {
-  return parseCopy((await session.run({ text: lookScript(cluster), timeout: SECONDS }, signal)).stdout);
-}
-
-/** Prints what the copy says of itself, and the sum of the file as it is. */
-function lookScript(cluster: string): string {
-  const path = copyPath(cluster);
-  return sh`cat ${`${path}.sum`} 2>/dev/null || echo none; sha256sum ${path} 2>/dev/null || :`;
-}
-
-export function parseCopy(output: string): KeptCopy {
-  const [about = '', sum = ''] = output.split('\n');
-  const [hash = '', written = '', time = ''] = about.split(' ');
-  return { hash: time === '' ? '' : hash, time, whole: written !== '' && sum.split(' ')[0] === written };
-}
-
-export function readScript(cluster: string): string {
-  return sh`cat ${copyPath(cluster)}`;
-}
-
-/** The copy first and what it says of itself after it: a kill in between leaves one that is not whole. */
+/** Both files are on disk before either is renamed, so that a kill at any point leaves a whole copy. */
 function writeScript(cluster: string, text: string, about: string): string {
   const path = copyPath(cluster);
+  const [draft, sum, sumDraft] = [quote(`${path}.tmp`), quote(`${path}.sum`), quote(`${path}.sum.tmp`)];
   return `set -e
 umask 077
 mkdir -p ${quote(DIRECTORY)}
 chmod 0700 ${quote(DIRECTORY)}
-cat >${quote(`${path}.tmp`)} <<'HASTACK_STATE'
+cat >${draft} <<'HASTACK_STATE'
 ${text}
 HASTACK_STATE
-truncate -s -1 ${quote(`${path}.tmp`)}
-sync ${quote(`${path}.tmp`)}
-mv -fT ${quote(`${path}.tmp`)} ${quote(path)}
-printf '%s\\n' ${quote(about)} >${quote(`${path}.sum.tmp`)}
-mv -fT ${quote(`${path}.sum.tmp`)} ${quote(`${path}.sum`)}
+truncate -s -1 ${draft}
+printf '%s\\n' ${quote(about)} >${sumDraft}
+sync ${draft} ${sumDraft}
+mv -fT ${draft} ${quote(path)}
+mv -fT ${sumDraft} ${sum}; sync ${quote(DIRECTORY)}
 `;
 }

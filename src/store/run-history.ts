@@ -48,6 +48,28 @@ export function pruneRuns(runs: string, now: number): void {
   for (const id of surplus) rmSync(join(runs, `${id}${END}`), { force: true });
 }
 
+/** One of these commands was running at `time`, ISO 8601. */
+export function ranAt(runs: string, time: string, commands: readonly string[]): boolean {
+  const begun = listRuns(runs).filter((id) => id.slice(0, 15) <= stampOf(time));
+  // Other commands may have started while it ran.
+  return begun.slice(-20).some((id) => {
+    const { lines } = readJournal(runs, id);
+    const isOne = lines.some((line) => line.event === 'run-started' && commands.includes(line.command));
+    return isOne && (lines[0]?.at ?? time) <= time && time <= (lines.at(-1)?.at ?? '');
+  });
+}
+
+/** Journals of that time may have been removed: all that are left are later. */
+export function wasPrunedAfter(runs: string, time: string): boolean {
+  const all = listRuns(runs);
+  return all.length >= KEPT.least && all.every((id) => id > stampOf(time));
+}
+
+/** As a run's id begins. */
+function stampOf(time: string): string {
+  return time.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-');
+}
+
 /** Early versions kept a journal also of commands that only look: one of every refresh of `status --watch`. */
 export function isOfALook(first: JournalLine | undefined): boolean {
   return first?.event === 'run-started' && (first.command === 'status' || first.command === 'plan');

@@ -44,9 +44,12 @@ export interface Secrets {
   generate(kind: SecretContribution['kind']): string;
   set(name: string, value: string): void;
   remove(name: string): void;
+  /** In one write; undefined removes a secret. */
+  update(values: ReadonlyMap<string, string | undefined>): void;
 }
 
 export type SecretReader = Pick<Secrets, 'get' | 'has'>;
+export type ListedSecrets = Pick<Secrets, 'get' | 'has' | 'names'>;
 
 export async function openSecrets(options: SecretsOptions): Promise<Secrets> {
   const identity = await ownIdentity(options);
@@ -65,9 +68,51 @@ export async function openSecrets(options: SecretsOptions): Promise<Secrets> {
 }
 
 /** For who only looks: writes nothing, whoever the recipients are. Undefined: there are none here, or no identity. */
-export async function secretsIfThere(options: SecretsOptions): Promise<SecretReader | undefined> {
+export async function secretsIfThere(options: SecretsOptions): Promise<ListedSecrets | undefined> {
   if (!existsSync(options.secrets) || !existsSync(options.identity)) return undefined;
   return (await readStore(options, await ownIdentity(options))).store;
+}
+
+export function valuesOf(secrets: ListedSecrets): ReadonlyMap<string, string> {
+  return new Map(secrets.names().map((name) => [name, secrets.get(name)]));
+}
+
+/** Undefined: there is no such file. */
+export function secretsText(path: string): string | undefined {
+  return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+}
+
+export function identityText(path: string): string {
+  return readFileSync(path, 'utf8');
+}
+
+/** What the text of a secrets file holds. `identity`: the text of an age identity file. */
+export async function secretsIn(
+  text: string,
+  identity: string,
+): Promise<{ readonly secrets: ReadonlyMap<string, string>; readonly recipients: readonly string[] }> {
+  const paths = { secrets: 'the copy of secrets.yaml', identity: 'the identity file' };
+  const file = parseFile(paths.secrets, text);
+  const key = await unwrap(paths, file, ...secretKeys(identity));
+  const values = Object.entries(file.values).map(
+    ([name, sealed]) => [name, unseal(paths.secrets, key, { name, sealed })] as const,
+  );
+  return { secrets: new Map(values), recipients: file.recipients };
+}
+
+/** The public key of an identity file's first key, which is the one that is used. */
+export async function recipientOf(identity: string): Promise<string> {
+  return identityToRecipient(secretKeys(identity)[0] ?? '');
+}
+
+export function secretKeys(identity: string): readonly string[] {
+  const keys = identity.split('\n').filter((line) => line.startsWith('AGE-SECRET-KEY-'));
+  if (keys.length > 0) return keys.map((key) => key.trim());
+  throw new HastackError({
+    code: 'usage',
+    message: 'there is no AGE-SECRET-KEY in the identity file',
+    hint: 'Give the file that age-keygen wrote: --identity FILE.',
+  });
 }
 
 async function readStore(options: SecretsOptions, identity: string) {
@@ -136,6 +181,13 @@ function secretStore(options: SecretsOptions, opened: Opened): Secrets & { save(
     remove(name) {
       if (values.delete(name)) save();
     },
+    update(changes) {
+      for (const [name, value] of changes) {
+        if (value === undefined) values.delete(name);
+        else put(name, value);
+      }
+      if (changes.size > 0) save();
+    },
   };
 }
 
@@ -181,9 +233,13 @@ async function ownIdentity(options: SecretsOptions): Promise<string> {
   return identity;
 }
 
-async function unwrap(options: SecretsOptions, file: SecretsFile, identity: string): Promise<Uint8Array> {
+async function unwrap(
+  options: Pick<SecretsOptions, 'secrets' | 'identity'>,
+  file: SecretsFile,
+  ...identities: readonly string[]
+): Promise<Uint8Array> {
   const decrypter = new Decrypter();
-  decrypter.addIdentity(identity);
+  for (const identity of identities) decrypter.addIdentity(identity);
   try {
     return Buffer.from(await decrypter.decrypt(armor.decode(file.key), 'text'), 'base64');
   } catch (error) {

@@ -2,16 +2,18 @@
 // the known host keys, encrypted with age for everybody who can read secrets.yaml. The operator's own identity is not
 // in it: any recipient opens it with theirs. Encryption never gives the same text twice, so `hash` says whether the
 // content is what a copy has already. On failure HastackError `environment`. Manual: https://age-encryption.org/v1
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { createHash } from 'node:crypto';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { armor, Decrypter, Encrypter } from 'age-encryption';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { HastackError } from '../model/error.ts';
 import { writeAtomically } from './atomic-write.ts';
+import { secretKeys, secretsText } from './secrets.ts';
 import { hasSecrets } from './state-directory.ts';
 import type { StateDirectory } from './state-directory.ts';
+import { History } from './state-history.ts';
 
 const Bundle = z.object({
   hastackState: z.literal(1),
@@ -21,6 +23,9 @@ const Bundle = z.object({
   /** Base64, by path relative to the spec. */
   specFiles: z.record(z.string(), z.string()).optional(),
   knownHosts: z.string().optional(),
+  /** Only in the controllers' copy, as shared-lists.ts reads them. */
+  rights: z.array(z.string()).optional(),
+  history: History.optional(),
 });
 export type StateBundle = z.infer<typeof Bundle>;
 
@@ -40,31 +45,40 @@ export interface StateSource {
 }
 
 /** Undefined when there are no secrets yet. The paths are those of the state directory. */
-export function sealedState({
-  cluster,
-  secrets,
-  knownHosts,
-  specText,
-  specFiles,
-}: StateSource): SealedState | undefined {
-  if (!existsSync(secrets)) return undefined;
-  const text = readFileSync(secrets, 'utf8');
-  const recipients = z.object({ recipients: z.array(z.string()).min(1) }).parse(parse(text)).recipients;
-  const files = [...(specFiles ?? [])]
-    .map(([path, bytes]) => [path, Buffer.from(bytes).toString('base64')] as const)
-    .toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const bundle: StateBundle = {
+export function sealedState(source: StateSource): SealedState | undefined {
+  const text = secretsText(source.secrets);
+  return text === undefined ? undefined : sealedBundle(stateBundle(source, text, encodedFiles(source.specFiles)));
+}
+
+export function encodedFiles(files: StateSource['specFiles']): Record<string, string> {
+  const encoded = [...(files ?? [])].map(([path, bytes]) => [path, Buffer.from(bytes).toString('base64')] as const);
+  return Object.fromEntries(encoded.toSorted(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** `secrets`: the text of secrets.yaml. */
+export function stateBundle(
+  { cluster, knownHosts, specText }: Pick<StateSource, 'cluster' | 'knownHosts' | 'specText'>,
+  secrets: string,
+  specFiles: Readonly<Record<string, string>>,
+): StateBundle {
+  return {
     hastackState: 1,
     cluster,
-    secrets: text,
+    secrets,
     ...(specText === undefined ? {} : { spec: specText }),
-    ...(files.length === 0 ? {} : { specFiles: Object.fromEntries(files) }),
+    ...(Object.keys(specFiles).length === 0 ? {} : { specFiles }),
     ...(existsSync(knownHosts) ? { knownHosts: readFileSync(knownHosts, 'utf8') } : {}),
   };
+}
+
+export function sealedBundle(bundle: StateBundle): SealedState {
+  const { recipients } = z.object({ recipients: z.array(z.string()).min(1) }).parse(parse(bundle.secrets));
   const plain = JSON.stringify(bundle);
+  // As 0.2.0 computes it, which then leaves a copy of the same state, and its history, alone.
+  const compared = JSON.stringify({ ...bundle, rights: undefined, history: undefined });
   return {
     hash: createHash('sha256')
-      .update(JSON.stringify([recipients, plain]))
+      .update(JSON.stringify([recipients, compared]))
       .digest('hex'),
     async seal() {
       const encrypter = new Encrypter();
@@ -102,15 +116,10 @@ export async function openSealedState(sealed: string, identity: string, cluster:
 /** Into a state directory without secrets; returns what was written. Nothing that is there is overwritten. */
 export function restoreState(state: StateDirectory, bundle: StateBundle, identity: string): readonly string[] {
   refuseState(state);
-  const specCopy = `${state.root}/spec.yaml`;
-  const kept = keepIdentity(state.identity, secretKeys(identity));
+  const kept = keepIdentity(state.identity, identity);
   const files = [
     { path: state.knownHosts, text: bundle.knownHosts },
-    { path: specCopy, text: bundle.spec },
-    ...Object.entries(bundle.specFiles ?? {}).map(([path, base64]) => ({
-      path: join(state.root, 'spec-files', ...path.split('/').map((part) => (part === '..' ? '__' : part))),
-      text: Buffer.from(base64, 'base64'),
-    })),
+    ...specCopies(state, bundle),
     // Last: a directory with secrets is one that is complete.
     { path: state.secrets, text: bundle.secrets },
   ];
@@ -123,8 +132,39 @@ export function restoreState(state: StateDirectory, bundle: StateBundle, identit
   return [...kept, ...written];
 }
 
+/** Brings the directory's copy of the applied spec up to date, unless the operator works on it: `inUse`. Returns what was written. */
+export function writeSpecCopy(state: StateDirectory, bundle: StateBundle, inUse = ''): readonly string[] {
+  const copies = specCopies(state, bundle);
+  if (copies.some(({ path }) => resolve(path) === resolve(inUse))) return [];
+  return copies.flatMap(({ path, text }) => {
+    if (text === undefined || (existsSync(path) && readFileSync(path).equals(text))) return [];
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    writeAtomically(path, text, 0o600);
+    return [path];
+  });
+}
+
+function specCopies({ root }: StateDirectory, { spec, specFiles = {} }: StateBundle) {
+  return [
+    { path: `${root}/spec.yaml`, text: spec === undefined ? undefined : Buffer.from(spec) },
+    ...Object.entries(specFiles).map(([path, base64]) => ({
+      path: join(root, 'spec-files', ...path.split('/').map((part) => (part === '..' ? '__' : part))),
+      text: Buffer.from(base64, 'base64'),
+    })),
+  ];
+}
+
+/** Keeps a file that is about to be replaced, and returns where; undefined if there is none. */
+export function setAside(path: string, now: number, how: 'copy' | 'move' = 'copy'): string | undefined {
+  if (!existsSync(path)) return undefined;
+  const aside = `${path}.replaced-${new Date(now).toISOString().replaceAll(/[-:.]/g, '')}`;
+  (how === 'copy' ? copyFileSync : renameSync)(path, aside);
+  return aside;
+}
+
 /** The first key of the file is the one that is used; another one that is there already stays behind it. */
-function keepIdentity(path: string, keys: readonly string[]): readonly string[] {
+export function keepIdentity(path: string, identity: string): readonly string[] {
+  const keys = secretKeys(identity);
   const there = existsSync(path) ? readFileSync(path, 'utf8') : '';
   const used = there.split('\n').find((line) => line.startsWith('AGE-SECRET-KEY-'));
   if (used !== undefined && keys.includes(used.trim())) return [];
@@ -133,21 +173,11 @@ function keepIdentity(path: string, keys: readonly string[]): readonly string[] 
 }
 
 /** HastackError `refused` when the directory has secrets: those of the copy may be older. */
-export function refuseState(state: StateDirectory): void {
+function refuseState(state: StateDirectory): void {
   if (!hasSecrets(state)) return;
   throw new HastackError({
     code: 'refused',
     message: `there is a state already: ${state.secrets}`,
-    hint: 'Move it away first, or pull into another directory with --state DIR.',
-  });
-}
-
-function secretKeys(identity: string): readonly string[] {
-  const keys = identity.split('\n').filter((line) => line.startsWith('AGE-SECRET-KEY-'));
-  if (keys.length > 0) return keys.map((key) => key.trim());
-  throw new HastackError({
-    code: 'usage',
-    message: 'there is no AGE-SECRET-KEY in the identity file',
-    hint: 'Give the file that age-keygen wrote: --identity FILE.',
+    hint: '`hastack state pull` updates it from the controllers. Otherwise move it away, or name another directory with --state DIR.',
   });
 }

@@ -68,7 +68,8 @@ async function remove(cloud: ShrinkingCloud, options: Options = {}) {
   const emit = (): void => undefined;
   const input = { cluster: context.cluster, command: 'host remove', stateRoot: '', clock, random: systemRandom, emit };
   const request = async (_service: string, asked: ApiCall): Promise<unknown> => call((on) => on.nova.answer(asked));
-  const run = { input, context, desired, engine: { ...input, transport } } as unknown as Run;
+  const synced = { use: 'applies', known: new Set() };
+  const run = { input, context, desired, synced, engine: { ...input, transport } } as unknown as Run;
   const loggedIn = async (act: (session: object) => unknown) => act({ request, has: () => true });
   const around = {
     openDesk: () => ({ clock, loggedIn, close: () => undefined }),

@@ -11,15 +11,17 @@ interface PullFlags {
 }
 
 export const statePullCommand = command<PullFlags, [string]>({
-  brief: 'Restore the state directory from the control hosts',
+  brief: 'Restore or update the state directory from the control hosts',
   usage: '[--identity FILE] [--lab] [SPEC]',
   description: [
-    'Every successful apply leaves an encrypted copy of secrets, spec and host keys on the control hosts. This writes the',
-    'newest one into a state directory that has none. It is decrypted with the age identity of any recipient of the spec,',
-    'which becomes the identity of that directory. Nothing is changed on the hosts.',
+    'Every apply leaves an encrypted copy of secrets, spec and host keys on the control hosts. This fetches the newest one.',
+    'In an existing state directory, secrets that are newer here stay. The applied spec is written there as spec.yaml,',
+    'and what yours lacks is shown; your own spec is not changed, and nor are the hosts.',
+    'The copy is decrypted with the age identity of any recipient of the spec, which becomes the identity of that directory.',
   ].join('\n'),
   examples: [
     { command: 'hastack state pull --identity ~/age.txt', does: 'on a new laptop, with the spec from version control' },
+    { command: 'hastack state pull', does: 'after another operator has applied or rotated' },
   ],
   uses: ['lab', 'state'],
   flags: {
@@ -50,9 +52,11 @@ async function pullState(call: Call<PullFlags>, spec: string): Promise<number> {
   }
   const { statePullFlow } = await import('../../operations/state/state-pull.ts');
   const pulled = await statePullFlow(prepared.input, identity);
-  const { host, time, files, unreachable } = pulled;
+  const { host, time, serial, by, files, unreachable, notes } = pulled;
   const away = unreachable.length === 0 ? '' : `could not be asked: ${unreachable.join(', ')}\n`;
-  const text = `the state of ${time}, from ${host}:\n${files.map((path) => `  ${path}\n`).join('')}${away}`;
+  const written = files.length === 0 ? '  nothing new\n' : files.map((path) => `  ${path}\n`).join('');
+  const about = `serial ${serial}${by === undefined ? '' : `, by ${by}`}`;
+  const text = `the state of ${time} (${about}), from ${host}:\n${written}${notes.map((note) => `${note}\n`).join('')}${away}`;
   world.stdout.write(flags.json ? `${JSON.stringify(pulled)}\n` : text);
   return 0;
 }

@@ -10,7 +10,7 @@ import { GUARDS, requireGuards } from './guards/components.ts';
 import { requireOwnBmcs } from './fencing.ts';
 import { requireRemovedHostsEmpty } from './guards/removed-hosts.ts';
 import type { Run } from '../../run/run.ts';
-import { copyState } from '../../run/state-copy.ts';
+import { copyState } from '../../run/sync/record.ts';
 import { requireWayIn } from './guards/way-in.ts';
 
 export interface ApplyOptions {
@@ -48,7 +48,7 @@ export async function applyPhase(
     await options.check?.(planned);
     const again = GUARDS.filter(({ againUnderLock }) => againUnderLock === true);
     await requireGuards({ ...guarded, signal: engine.signal }, planned, again);
-    await copyState(run, connections.sessions, 'missing');
+    await copyState(run, connections.sessions, { held: true });
     return { planned, outcome: await applyCluster(engine, planned, connections) };
   } finally {
     await lock.release();

@@ -1,5 +1,6 @@
 // `hastack apply`: makes the cluster as the spec says. The phases in order:
-//   connect → plan (without changes: done) → host checks → lock → plan again → apply → unlock → wait until healthy
+//   fetch newer secrets → connect → plan (without changes: done) → host checks → lock → plan again → record the state
+//   → apply → unlock → wait until healthy
 //   → what was out of use is given back → credentials → encrypted copy of the state on the control hosts
 //   → what the cloud holds for its users → fencing works
 // Resumable after a kill at any moment: nothing is remembered but what the hosts themselves say.
@@ -12,8 +13,9 @@ import { hasSwift, ringShape } from '../../model/swift.ts';
 import { applyPhase } from './apply.ts';
 import type { ApplyOptions } from './apply.ts';
 import { awaitHealthy } from '../../run/await-healthy.ts';
-import { applyCloud, cloudWorkOf } from '../cloud/cloud-objects.ts';
+import { cloudWorkOf } from '../cloud/cloud-objects.ts';
 import type { MayRemove } from '../cloud/cloud-objects.ts';
+import { applyRecordedCloud } from '../cloud/recorded.ts';
 import { writeCredentials } from '../../run/identity/credentials.ts';
 import { requireFencing } from './fencing.ts';
 import { preflight } from './preflight.ts';
@@ -21,7 +23,7 @@ import type { PreflightOptions } from './preflight.ts';
 import { giveBack, putBack } from '../maintenance/give-back.ts';
 import { settleRings } from '../../run/identity/key-rings.ts';
 import { withRun } from '../../run/run.ts';
-import { copyState } from '../../run/state-copy.ts';
+import { copyState } from '../../run/sync/record.ts';
 import type { Run, RunInput } from '../../run/run.ts';
 import { keepRingShape } from '../../store/ring-shape.ts';
 
@@ -53,14 +55,14 @@ export async function applyFlow(input: RunInput, options: ApplyFlowOptions = {})
         check: withPreflight(run, connections, options),
       });
       if (converged.error !== undefined || input.limit !== undefined) return finish(run, converged);
-      const filled = await fill(run, options);
+      const filled = await fill(run, connections, options);
       const error = filled.error ?? (await expected(() => requireFencing(run, connections.sessions)));
       return finish(run, { ...converged, ...filled, ...(error === undefined ? {} : { error }) });
     } finally {
       await connections.close();
     }
   };
-  return withRun(input, act, { begins: input.limit === undefined });
+  return withRun(input, act, { begins: input.limit === undefined, spec: 'applies' });
 }
 
 /** Once, before the operator is asked; the plan is checked a second time under the lock. */
@@ -79,13 +81,14 @@ function withPreflight(
 /** What the cloud holds for its users. */
 async function fill(
   run: Run,
+  { sessions }: Connections,
   { mayRemove = async () => 'yes' }: Pick<ApplyFlowOptions, 'mayRemove'>,
 ): Promise<Pick<Converged, 'objects' | 'error'>> {
   const work = cloudWorkOf(run);
   if (work === undefined) return {};
   let objects = 0;
   const error = await expected(async () => {
-    objects = await applyCloud({ ...work, emit: run.engine.emit }, mayRemove);
+    objects = await applyRecordedCloud(run, sessions, { work, mayRemove });
   });
   return { objects, ...(error === undefined ? {} : { error }) };
 }
@@ -115,7 +118,7 @@ export async function converge(run: Run, connections: Connections, options: Depl
   if (run.input.limit === undefined && hasSwift(run.input.cluster))
     keepRingShape(run.input.stateRoot, ringShape(run.input.cluster));
   writeCredentials(run);
-  await copyState(run, connections.sessions);
+  await copyState(run, connections.sessions, { breakLock: options.breakLock ?? false });
   return { planned, outcome };
 }
 

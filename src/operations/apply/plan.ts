@@ -11,6 +11,7 @@ import { NO_RENEWAL, WHAT_IS_DUE, identityWish, keptIdentity } from '../../run/i
 import { stateElsewhere, stateIsElsewhere } from '../../run/missing-state.ts';
 import { observe } from '../../run/observation.ts';
 import { removedHostRefusals } from './guards/removed-hosts.ts';
+import { previewSecrets } from '../../run/sync/preview.ts';
 import type { RunInput } from '../../run/run.ts';
 import { resourceKinds } from '../../resources/registry.ts';
 
@@ -24,10 +25,11 @@ export async function planFlow(input: RunInput): Promise<PlanResult> {
   const { deployed, secrets, transport } = await observe(input);
   const stop = input.signal === undefined ? {} : { signal: input.signal };
   const wish = identityWish(input, deployed, input.limit === undefined ? WHAT_IS_DUE : NO_RENEWAL);
-  const identity = keptIdentity(wish, secrets);
-  const desired = desiredOf(wish, identity, input.limit);
-  const connections = await checkReachable({ transport, clock, emit, ...stop }, desired.hosts);
+  const hosts = cluster.hosts.map(({ name }) => name);
+  const connections = await checkReachable({ transport, clock, emit, ...stop }, hosts);
   try {
+    const identity = keptIdentity(wish, secrets && (await previewSecrets(input, secrets, connections.sessions)));
+    const desired = desiredOf(wish, identity, input.limit);
     const elsewhere = secrets === undefined ? await stateElsewhere(cluster.name, connections.sessions) : undefined;
     if (elsewhere !== undefined) throw stateIsElsewhere(elsewhere, cluster.name);
     const read = await planCluster({ kinds: resourceKinds, random, ...stop }, desired, connections);

@@ -57,6 +57,8 @@ export interface CloudWork extends CloudAccess {
   readonly imagesInCeph?: boolean;
   readonly lacksAodh?: boolean;
   readonly guardConversion?: ConversionGuard;
+  /** Called once the cloud is read and the removals are confirmed; may refuse by throwing. */
+  readonly beforeChanges?: () => Promise<void>;
   /** For passwords of new users, and images on their way. */
   readonly stateRoot: string;
   readonly random: RandomBytes;
@@ -154,6 +156,7 @@ export async function applyCloud(work: CloudWork, mayRemove: MayRemove): Promise
     const changes = open.changes.filter(
       (change) => !isRemoval(change) || (may === 'yes' && change.blocked === undefined),
     );
+    if (changes.length > 0) await work.beforeChanges?.();
     // Before they are given: a run that is cut off must not forget any.
     recordRights(work, open, []);
     const failures = changes.length === 0 ? [] : await carryOut(work, { ...open, changes });

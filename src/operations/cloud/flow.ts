@@ -1,16 +1,20 @@
-// `plan --cloud`, `apply --cloud`: only what the cloud of a cluster holds for its users. No host is logged in to.
+// `plan --cloud`, `apply --cloud`: only what the cloud of a cluster holds for its users. The controllers are logged in to
+// only for their copy of the state.
 import { HastackError } from '../../model/error.ts';
 import type { FoundObject } from '../../model/cloud-objects.ts';
-import { applyCloud, cloudAccessOf, cloudWorkOf, foundInCloud, lookAtCloud } from './cloud-objects.ts';
+import { cloudAccessOf, cloudWorkOf, foundInCloud, lookAtCloud } from './cloud-objects.ts';
 import type { CloudAccess, CloudWork, MayRemove, PlannedCloud } from './cloud-objects.ts';
+import { applyRecordedCloud, recordSpec } from './recorded.ts';
 import type { ContextInput } from '../../run/context.ts';
 import { NO_RENEWAL, identityWish, keptIdentity } from '../../run/identity/identity.ts';
 import { observe } from '../../run/observation.ts';
 import { withRun } from '../../run/run.ts';
 import type { RunInput } from '../../run/run.ts';
+import { withControllers } from '../../run/sync/newest-state.ts';
+import { previewSecrets } from '../../run/sync/preview.ts';
 
 export async function planCloudFlow(input: RunInput): Promise<PlannedCloud> {
-  const { context, secrets } = await lookedAt(input);
+  const { context, secrets } = await lookedAt(input, 'newest');
   return lookAtCloud(required(cloudWorkOf({ input, context })), secrets);
 }
 
@@ -32,8 +36,12 @@ export async function deployedCloud(input: RunInput): Promise<CloudAccess & { re
 }
 
 /** `secrets`: there are some here; else the context has placeholders. */
-async function lookedAt(input: RunInput): Promise<{ readonly context: ContextInput; readonly secrets: boolean }> {
-  const { deployed, secrets } = await observe(input);
+async function lookedAt(
+  input: RunInput,
+  which: 'local' | 'newest' = 'local',
+): Promise<{ readonly context: ContextInput; readonly secrets: boolean }> {
+  const { deployed, secrets: local } = await observe(input);
+  const secrets = local !== undefined && which === 'newest' ? await previewSecrets(input, local) : local;
   const identity = keptIdentity(identityWish(input, deployed, NO_RENEWAL), secrets);
   return { context: { cluster: input.cluster, deployed, identity }, secrets: secrets !== undefined };
 }
@@ -43,12 +51,15 @@ export async function applyCloudFlow(input: RunInput, mayRemove: MayRemove): Pro
   return withRun(
     input,
     async (run) => {
-      const changed = await applyCloud({ ...required(cloudWorkOf(run)), emit: run.engine.emit }, mayRemove);
+      const work = required(cloudWorkOf(run));
+      const changed = await withControllers(run.input, async ({ done }) =>
+        applyRecordedCloud(run, await recordSpec(run, done), { work, mayRemove }),
+      );
       const seconds = (run.engine.clock.monotonic() - run.started) / 1000;
       run.engine.emit({ event: 'run-finished', runId: run.id, ok: true, changed, seconds });
       return changed;
     },
-    { outcome: (changed) => ({ ok: true, changed }) },
+    { spec: 'applies', outcome: (changed) => ({ ok: true, changed }) },
   );
 }
 

@@ -45,7 +45,14 @@ async function run(
   const engine = { ...input, transport, kinds: fakeKinds, signal: killed.signal };
   const context = { cluster: input.cluster, deployed: [] };
   const state = { secrets: '/nonexistent' };
-  const opened = { input, engine, desired: fakeCluster(HOSTS), context, state } as unknown as Run;
+  const opened = {
+    input,
+    engine,
+    desired: fakeCluster(HOSTS),
+    context,
+    state,
+    synced: { use: 'needs', known: new Set() },
+  } as unknown as Run;
   const work =
     service === undefined
       ? applyPhase(opened, await checkReachable(engine, HOSTS))

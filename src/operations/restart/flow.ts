@@ -35,6 +35,7 @@ const HEALTHY_SECONDS = 180;
 
 export async function restartFlow({ limit, ...input }: RunInput, options: RestartOptions): Promise<readonly Turn[]> {
   return withRun(input, async (run) => restartService(run, options, limit), {
+    spec: 'needs',
     outcome: (turns) => ({ ok: true, changed: turns.length }),
   });
 }

@@ -20,6 +20,7 @@ import { withClusterLock } from '../../run/cluster-lock.ts';
 import { clusterContext } from '../../run/context.ts';
 import { withRun } from '../../run/run.ts';
 import type { Run, RunInput } from '../../run/run.ts';
+import { copyState } from '../../run/sync/record.ts';
 import { checkHashes, openBackup } from '../../store/backup-directory.ts';
 import type { BackupManifest } from '../../store/backup-directory.ts';
 import { continuedAttempt, forgetAttempt, rememberAttempt } from '../../store/restore-attempt.ts';
@@ -28,6 +29,7 @@ import { readSealedText } from '../../store/sealed-file.ts';
 import { openSecrets } from '../../store/secrets.ts';
 import { openSealedState, restoreState } from '../../store/state-bundle.ts';
 import { openStateDirectory } from '../../store/state-directory.ts';
+import { markEntered } from '../../store/state-history.ts';
 
 export interface RestorePlan {
   readonly backup: string;
@@ -81,18 +83,22 @@ export async function restoreStateFlow(
 
 export async function restoreFlow(input: RunInput, options: RestoreOptions): Promise<RestoreResult> {
   const { path, manifest } = openBackup(options.from, input.cluster.name);
-  return withRun(input, async (run) => {
-    const connections = await checkReachable(run.engine, run.desired.hosts);
-    try {
-      return await withClusterLock(run, connections, async (engine) => {
-        const tools = backupTools(run, connections, engine);
-        const prepared = await prepare(run, tools, { path, manifest, options });
-        return act({ run, tools, connections, options }, prepared);
-      });
-    } finally {
-      await connections.close();
-    }
-  });
+  return withRun(
+    input,
+    async (run) => {
+      const connections = await checkReachable(run.engine, run.desired.hosts);
+      try {
+        return await withClusterLock(run, connections, async (engine) => {
+          const tools = backupTools(run, connections, engine);
+          const prepared = await prepare(run, tools, { path, manifest, options });
+          return act({ run, tools, connections, options }, prepared);
+        });
+      } finally {
+        await connections.close();
+      }
+    },
+    { spec: 'needs' },
+  );
 }
 
 interface Prepared {
@@ -143,6 +149,7 @@ async function prepare(run: Run, tools: BackupTools, { path, manifest, options }
     abandoned: () => forgetAttempt(run.state.root),
     finished: async () => {
       await keepSecrets(run, pick(secrets, names));
+      await copyState(run, tools.sessions, { held: true });
       forgetAttempt(run.state.root);
     },
   };
@@ -194,9 +201,13 @@ async function keepSecrets(run: Run, values: Readonly<Record<string, string>>): 
   const { secrets, identity } = run.state;
   const { cluster, random } = run.input;
   const keeper = await openSecrets({ secrets, identity, recipients: cluster.recipients, random });
-  for (const [name, value] of Object.entries(values)) {
-    if (!keeper.has(name) || keeper.get(name) !== value) keeper.set(name, value);
-  }
+  const changed = Object.entries(values).filter(([name, value]) => !keeper.has(name) || keeper.get(name) !== value);
+  // The history lists them as replaced.
+  markEntered(
+    run.state.root,
+    changed.map(([name]) => name),
+  );
+  keeper.update(new Map(changed));
 }
 
 async function secretsOf(path: string, manifest: BackupManifest, { identity }: RestoreOptions) {

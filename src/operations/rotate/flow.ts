@@ -12,7 +12,7 @@ import { contributionsOf } from '../../run/context.ts';
 import type { Renewals } from '../../run/identity/identity.ts';
 import { renewIdentity, withRun } from '../../run/run.ts';
 import type { Run, RunInput } from '../../run/run.ts';
-import { copyState } from '../../run/state-copy.ts';
+import { copyState } from '../../run/sync/record.ts';
 import { converge, finish } from '../apply/flow.ts';
 import type { ApplyResult } from '../apply/flow.ts';
 
@@ -25,14 +25,18 @@ export interface RotateOptions extends ApplyOptions {
 }
 
 export async function rotateFlow(input: RunInput, options: RotateOptions): Promise<ApplyResult> {
-  return withRun(input, async (run) => {
-    const connections = await checkReachable(run.engine, run.desired.hosts);
-    try {
-      return await rotate(run, connections, options);
-    } finally {
-      await connections.close();
-    }
-  });
+  return withRun(
+    input,
+    async (run) => {
+      const connections = await checkReachable(run.engine, run.desired.hosts);
+      try {
+        return await rotate(run, connections, options);
+      } finally {
+        await connections.close();
+      }
+    },
+    { spec: 'applies' },
+  );
 }
 
 async function rotate(run: Run, connections: Connections, options: RotateOptions): Promise<ApplyResult> {

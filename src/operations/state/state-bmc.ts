@@ -5,12 +5,13 @@ import { HastackError } from '../../model/error.ts';
 import { BoardError } from '../../net/board.ts';
 import type { PowerRight } from '../../net/board.ts';
 import { presentedCertificate } from '../../net/presented-certificate.ts';
-import { hasBoard, keepAccess } from '../../run/bmc/bmc-access.ts';
+import { accessSecrets, hasBoard, keepAccess } from '../../run/bmc/bmc-access.ts';
 import { boardClient } from '../../run/bmc/bmc-clients.ts';
 import type { BoardAccess, HostWithBoard } from '../../run/bmc/bmc-access.ts';
 import type { RunInput } from '../../run/run.ts';
 import { openSecrets } from '../../store/secrets.ts';
 import { openStateDirectory } from '../../store/state-directory.ts';
+import { markEntered } from '../../store/state-history.ts';
 
 export interface UnknownBoard {
   readonly host: string;
@@ -66,7 +67,10 @@ export async function stateBmcFlow(input: RunInput, asking: Asking): Promise<rea
     const outcome: Tried = problem ?? (refused ? NOT_TRIED : await logIn(input, host, access));
     const { logInRefused = false, ...tried } = outcome;
     refused ||= logInRefused;
-    if (tried.kept) keepAccess(secrets, host.name, access);
+    if (tried.kept) {
+      markEntered(state.root, accessSecrets(host.name));
+      keepAccess(secrets, host.name, access);
+    }
     results.push({ host: host.name, address, ...tried });
   }
   return results;

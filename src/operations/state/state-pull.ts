@@ -1,65 +1,86 @@
-// `hastack state pull`: brings the operator's state back from the control hosts to an empty state directory.
-//   refuse over a state that is there → ask all control hosts → take the newest whole copy → decrypt → write
-// One reachable control host is enough. Nothing is changed on the hosts.
-import { onHosts } from '../../engine/parallel.ts';
-import { controlHosts } from '../../model/cluster.ts';
+// `hastack state pull`: brings the operator's state from the control hosts into the state directory.
+//   ask all control hosts → take the newest whole copy → decrypt → fill an empty directory, or merge into an existing one
+// One reachable control host is enough. Nothing is changed on the hosts, nor in the operator's own spec.
 import { HastackError } from '../../model/error.ts';
-import { lookAtCopy, readScript } from '../../run/state-copy.ts';
-import type { KeptCopy } from '../../run/state-copy.ts';
 import type { RunInput } from '../../run/run.ts';
-import { transportTo } from '../../run/transport.ts';
-import type { Session } from '../../remote/transport.ts';
-import { openSealedState, refuseState, restoreState } from '../../store/state-bundle.ts';
+import { compare, keepFetched, specFileOf } from '../../run/sync/compare.ts';
+import { askControllers } from '../../run/sync/newest-state.ts';
+import type { OpenCopy } from '../../run/sync/newest-state.ts';
+import { UNSEEN, fetchEvents, unseenLines } from '../../run/sync/report.ts';
+import { openSecrets, recipientOf, secretsIfThere, valuesOf } from '../../store/secrets.ts';
+import { keepIdentity, restoreState, setAside, writeSpecCopy } from '../../store/state-bundle.ts';
 import { openStateDirectory } from '../../store/state-directory.ts';
+import type { StateDirectory } from '../../store/state-directory.ts';
 
 export interface PulledState {
   readonly host: string;
   /** When the copy was made. */
   readonly time: string;
+  readonly serial: number;
+  /** `user@machine`; absent in a copy of 0.2.0 or older. */
+  readonly by?: string;
   /** Files that were written. */
   readonly files: readonly string[];
   /** Control hosts that could not be asked. */
   readonly unreachable: readonly string[];
+  /** What was fetched or set aside, and the applied changes that the spec lacks. */
+  readonly notes: readonly string[];
 }
-
-const SECONDS = 20;
 
 /** `identity`: the text of an age identity file of one of the recipients. */
 export async function statePullFlow(input: RunInput, identity: string): Promise<PulledState> {
   const state = openStateDirectory(input.stateRoot);
-  refuseState(state);
-  const { name } = input.cluster;
-  const { done, failed } = await askHosts(input);
-  const [newest] = [...done]
-    .filter(([, { kept }]) => kept.whole)
-    .toSorted(([, a], [, b]) => (a.kept.time < b.kept.time ? 1 : -1));
-  if (newest === undefined) throw noCopy(name, done.size, [...failed.values()][0]);
-  const [host, { kept, text }] = newest;
-  const bundle = await openSealedState(text, identity, name);
-  return { host, time: kept.time, files: restoreState(state, bundle, identity), unreachable: [...failed.keys()] };
+  const { newest, answered, failed } = await askControllers(input, identity);
+  if (newest === undefined) throw noCopy(input.cluster.name, answered, [...failed.values()][0]);
+  const { host, copy, content } = newest;
+  if (content instanceof HastackError) throw content;
+  const opened = await openLocal(input, state, { content, identity });
+  const keeper = await openSecrets({ ...state, recipients: content.recipients, random: input.random });
+  const comparison = compare(input, { copy, content, mine: valuesOf(keeper) });
+  const events = fetchEvents(comparison, keepFetched(input, keeper, comparison));
+  const files = new Set([
+    ...opened.files,
+    ...(comparison.fetched.size > 0 ? [state.secrets] : []),
+    ...writeSpecCopy(state, content.bundle, specFileOf(input, '')),
+  ]);
+  const notes = [
+    ...opened.notes,
+    ...events.flatMap((event) => ('message' in event ? [event.message] : [])),
+    ...(comparison.unseen.length === 0 ? [] : [[`${UNSEEN}:`, ...unseenLines(input, comparison)].join('\n  ')]),
+  ];
+  const { serial, by } = comparison.revision;
+  const about = { host, time: copy.time, serial, ...(by === undefined ? {} : { by }) };
+  return { ...about, files: [...files], unreachable: [...failed.keys()], notes };
 }
 
-async function askHosts(input: RunInput) {
-  const { cluster, signal } = input;
-  const transport = transportTo(input);
-  return onHosts({}, controlHosts(cluster), async (host) => {
-    const session = await transport.connect(host, signal);
-    try {
-      return await readCopy(session, cluster.name, signal);
-    } finally {
-      await session.close();
-    }
-  });
+/** Leaves secrets in the directory that `identity` opens: those that are there, or else the copy's. */
+async function openLocal(
+  { random, clock }: RunInput,
+  state: StateDirectory,
+  { content, identity }: { readonly content: OpenCopy; readonly identity: string },
+): Promise<Pick<PulledState, 'files' | 'notes'>> {
+  const recipients = [...content.recipients, await recipientOf(identity)];
+  const options = { ...state, recipients, random };
+  if (await isReadable(options)) {
+    // Encrypts them for the new identity while the old one is still in use.
+    await openSecrets(options);
+    return { files: keepIdentity(state.identity, identity), notes: [] };
+  }
+  const aside = setAside(state.secrets, clock.now(), 'move');
+  return {
+    files: restoreState(state, content.bundle, identity),
+    notes: aside === undefined ? [] : [`${state.secrets} could not be read; it is kept as ${aside}`],
+  };
 }
 
-async function readCopy(
-  session: Session,
-  cluster: string,
-  signal: AbortSignal | undefined,
-): Promise<{ readonly kept: KeptCopy; readonly text: string }> {
-  const kept = await lookAtCopy(session, cluster, signal);
-  if (!kept.whole) return { kept, text: '' };
-  return { kept, text: (await session.run({ text: readScript(cluster), timeout: SECONDS }, signal)).stdout };
+async function isReadable(options: Parameters<typeof secretsIfThere>[0]): Promise<boolean> {
+  try {
+    const secrets = await secretsIfThere(options);
+    return secrets !== undefined && valuesOf(secrets).size > 0;
+  } catch (error) {
+    if (error instanceof HastackError) return false;
+    throw error;
+  }
 }
 
 function noCopy(cluster: string, asked: number, first: HastackError | undefined): HastackError {

@@ -22,6 +22,10 @@ export function keptAccess(secrets: SecretReader | undefined, host: string): Boa
   return { password: secrets.get(name), ...(secrets.has(pin) ? { fingerprint256: secrets.get(pin) } : {}) };
 }
 
+export function accessSecrets(host: string): readonly string[] {
+  return [`bmc/${host}`, `bmc/${host}/fingerprint`];
+}
+
 export function keepAccess(secrets: Secrets, host: string, { password, fingerprint256 }: BoardAccess): void {
   const name = `bmc/${host}`;
   const pin = `${name}/fingerprint`;

@@ -1,0 +1,100 @@
+// Before a run uses the state, it fetches newer secrets from the controllers' copy, and stops if it would undo applied changes
+// that its checkout has never had. Under the lock it checks that the copy is still the one that it has read.
+// On failure: HastackError `refused`, before anything was changed on a host.
+import { HastackError } from '../../model/error.ts';
+import type { Session } from '../../remote/transport.ts';
+import { identityText, recipientOf, valuesOf } from '../../store/secrets.ts';
+import type { Secrets } from '../../store/secrets.ts';
+import { stateLayout } from '../../store/state-directory.ts';
+import type { Run, RunInput } from '../run.ts';
+import { idOf, lookAtCopies, newestCopy } from '../state-copy.ts';
+import type { KeptCopy } from '../state-copy.ts';
+import { compare, keepFetched, ownSpec } from './compare.ts';
+import { askControllers, changedMeanwhile, describeRevision } from './newest-state.ts';
+import type { NewestState, OpenCopy } from './newest-state.ts';
+import { UNSEEN, fetchEvents, unreadableError, unseenError } from './report.ts';
+import { specHash } from './spec-changes.ts';
+
+/**
+ * `applies`: the run deploys the spec, and records it in the copy. `needs`: it writes to hosts from the spec, but deploys no
+ * new one. Both stop at unseen changes. `reads` is only warned, because repairs must not wait for a merge.
+ */
+export type SpecUse = 'applies' | 'needs' | 'reads';
+
+/** What a run knows of the controllers' copy. Its own writes update it (record.ts). */
+export interface Synced {
+  readonly use: SpecUse;
+  /** Ids of the copies that this run has taken into account. */
+  readonly known: Set<string>;
+  /** The newest of them; `content` is absent if it cannot be read here. */
+  newest?: { readonly copy: KeptCopy; readonly content?: OpenCopy };
+}
+
+export async function fetchState(input: RunInput, keeper: Secrets, use: SpecUse): Promise<Synced> {
+  try {
+    return await fetchNewest(input, keeper, use);
+  } catch (error) {
+    if (use !== 'reads' || !(error instanceof HastackError) || error.code === 'interrupted') throw error;
+    input.emit({ event: 'warning', message: `newer secrets could not be fetched: ${error.message}` });
+    return { use, known: new Set() };
+  }
+}
+
+async function fetchNewest(input: RunInput, keeper: Secrets, use: SpecUse): Promise<Synced> {
+  const identity = identityText(stateLayout(input.stateRoot).identity);
+  const { newest } = await askControllers(input, identity);
+  const synced = { use, known: new Set(newest && [idOf(newest.copy)]) };
+  if (newest === undefined) return synced;
+  const { copy, content } = newest;
+  if (content instanceof HastackError) {
+    const error = unreadableError(copy, await recipientOf(identity));
+    stopOrWarn(input, use, { error, warning: error.message });
+    return { ...synced, newest: { copy } };
+  }
+  fetchFrom(input, keeper, { ...newest, content, use });
+  return { ...synced, newest: { copy, content } };
+}
+
+function fetchFrom(
+  input: RunInput,
+  keeper: Secrets,
+  { copy, content, use }: Pick<NewestState, 'copy'> & { readonly content: OpenCopy; readonly use: SpecUse },
+): void {
+  const comparison = compare(input, { copy, content, mine: valuesOf(keeper) });
+  for (const event of fetchEvents(comparison, keepFetched(input, keeper, comparison))) input.emit(event);
+  const { unseen, revision, after } = comparison;
+  if (unseen.length > 0) {
+    const warning = `${UNSEEN} (${describeRevision(revision)})`;
+    return stopOrWarn(input, use, { error: unseenError(input, comparison), warning });
+  }
+  const mine = ownSpec(input);
+  const hash = use === 'applies' && mine !== undefined ? specHash(mine) : undefined;
+  const at = after.revisions.findLastIndex(({ spec }) => spec === hash);
+  const [earlier, next] = [after.revisions[at], after.revisions[at + 1]];
+  if (earlier === undefined || next === undefined) return undefined;
+  return input.emit({
+    event: 'warning',
+    message: `this goes back to an earlier spec (${describeRevision(earlier)}), and undoes the changes since ${describeRevision(next)}`,
+  });
+}
+
+function stopOrWarn(
+  { overwriteChanges = false, emit }: RunInput,
+  use: SpecUse,
+  { error, warning }: { readonly error: HastackError; readonly warning: string },
+): void {
+  if (use !== 'reads' && !overwriteChanges) throw error;
+  emit({ event: 'warning', message: overwriteChanges ? `overwriting: ${warning}` : warning });
+}
+
+/** Throws if somebody has written a copy since this run read it, or a controller has returned with a newer one. */
+export async function requireUnchanged(
+  { input, desired, synced }: Pick<Run, 'input' | 'desired' | 'synced'>,
+  sessions: ReadonlyMap<string, Session>,
+): Promise<void> {
+  const controllers = desired.lockHosts.flatMap((host) => sessions.get(host) ?? []);
+  const { done } = await lookAtCopies(controllers, input.cluster.name);
+  const newest = newestCopy([...done.values(), ...(synced.newest === undefined ? [] : [synced.newest.copy])]);
+  if (newest === undefined || synced.known.has(idOf(newest))) return;
+  throw changedMeanwhile({ ...newest.revision, time: newest.time });
+}

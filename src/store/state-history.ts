@@ -1,0 +1,67 @@
+// The history of the operators' state: who changed it and when. It travels in the controllers' copy (state-bundle.ts).
+// `history.json` in the state directory has it as of the last comparison, which is the base for the next one.
+// It holds hashes of secrets, never their values. On failure: HastackError `environment`.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { writePrivate } from './state-directory.ts';
+import { readStateJson } from './state-json.ts';
+
+const Revision = z.object({
+  serial: z.int(),
+  /** Tells two revisions with one serial number apart. */
+  id: z.string(),
+  /** ISO 8601. */
+  time: z.string(),
+  /** `user@machine`. It and `command` are absent where a release without history wrote the copy. */
+  by: z.string().optional(),
+  command: z.string().optional(),
+  /** Hash of the spec and its files. */
+  spec: z.string(),
+});
+export type Revision = z.infer<typeof Revision>;
+
+export const History = z.object({
+  /** Oldest first. */
+  revisions: z.array(Revision),
+  /** Hashes of values that have been replaced, by the name of the secret. */
+  formerSecrets: z.record(z.string(), z.array(z.string())),
+});
+export type History = z.infer<typeof History>;
+
+/** `files`: base64, by path relative to the spec. */
+const SpecVersion = z.object({ text: z.string(), files: z.record(z.string(), z.string()) });
+export type SpecVersion = z.infer<typeof SpecVersion>;
+
+const LocalHistory = History.extend({
+  version: z.literal(1),
+  /** What the last revision holds: hashes of secrets by name, lines of known_hosts, and rights as JSON. */
+  secrets: z.record(z.string(), z.string()),
+  knownHosts: z.array(z.string()),
+  rights: z.array(z.string()),
+  /** Secrets that were typed in here since then. */
+  entered: z.array(z.string()),
+  /** The last revision whose spec this checkout has had. */
+  seen: z.object({ id: z.string(), spec: SpecVersion }).optional(),
+});
+export type LocalHistory = z.infer<typeof LocalHistory>;
+
+const FILE = 'history.json';
+
+/** Empty in a state directory of an earlier release. */
+export function localHistory(stateRoot: string): LocalHistory {
+  const file = join(stateRoot, FILE);
+  if (!existsSync(file))
+    return { version: 1, revisions: [], formerSecrets: {}, secrets: {}, knownHosts: [], rights: [], entered: [] };
+  return readStateJson(file, LocalHistory, 'it is fetched again, and `apply` stops once if your spec has edits');
+}
+
+export function keepHistory(stateRoot: string, history: LocalHistory): void {
+  writePrivate(join(stateRoot, FILE), `${JSON.stringify(history)}\n`);
+}
+
+/** The controllers' copy does not replace these, even if the operator has typed in a former value. */
+export function markEntered(stateRoot: string, names: readonly string[]): void {
+  const history = localHistory(stateRoot);
+  keepHistory(stateRoot, { ...history, entered: [...new Set([...history.entered, ...names])] });
+}
