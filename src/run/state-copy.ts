@@ -45,17 +45,20 @@ export async function onSessions<T>(
 }
 
 /**
- * The highest serial number. Two revisions share one if a run was killed before a majority had its copy, so the one on more
- * hosts counts. A release without history drops the number: its copy is the newest if it was made later.
+ * If none supersedes the others, a run was killed before a majority had its copy, and no host has got anything of it.
+ * Then the copy on more hosts counts, or else the later one.
  */
 export function newestCopy(copies: Iterable<KeptCopy>): KeptCopy | undefined {
-  const whole = [...copies].filter((copy) => copy.whole).toSorted((a, b) => (a.time < b.time ? 1 : -1));
+  const whole = [...copies].filter((copy) => copy.whole);
   const hosts = (copy: KeptCopy): number => whole.filter((each) => idOf(each) === idOf(copy)).length;
-  const [numbered] = whole
-    .filter(({ revision }) => revision !== undefined)
-    .toSorted((a, b) => (b.revision?.serial ?? 0) - (a.revision?.serial ?? 0) || hosts(b) - hosts(a));
-  const plain = whole.find(({ revision }) => revision === undefined);
-  return plain !== undefined && plain.time > (numbered?.time ?? '') ? plain : numbered;
+  return whole
+    .filter((copy) => !whole.some((other) => supersedes(other, copy)))
+    .toSorted((a, b) => hosts(b) - hosts(a) || (a.time < b.time ? 1 : -1))[0];
+}
+
+/** A revision has a higher serial number and a later time than the one it replaces. Copies without history have only the time. */
+export function supersedes(a: KeptCopy, b: KeptCopy): boolean {
+  return a.time > b.time && (a.revision?.serial ?? Infinity) > (b.revision?.serial ?? 0);
 }
 
 export async function lookAtCopy(session: Session, cluster: string, signal?: AbortSignal): Promise<KeptCopy> {
@@ -103,7 +106,7 @@ export async function writeCopy(session: Session, { cluster, hash, text, revisio
   });
 }
 
-/** Both files are on disk before either is renamed, so that a kill at any point leaves a whole copy. */
+/** Both files are on disk before either is renamed, and an earlier write is finished first: a kill at any point leaves a whole copy. */
 function writeScript(cluster: string, text: string, about: string): string {
   const path = copyPath(cluster);
   const [draft, sum, sumDraft] = [quote(`${path}.tmp`), quote(`${path}.sum`), quote(`${path}.sum.tmp`)];
@@ -111,6 +114,7 @@ function writeScript(cluster: string, text: string, about: string): string {
 umask 077
 mkdir -p ${quote(DIRECTORY)}
 chmod 0700 ${quote(DIRECTORY)}
+if [ -e ${quote(path)} ] && grep -qs " $(sha256sum <${quote(path)} | cut -c1-64) " ${sumDraft}; then mv -fT ${sumDraft} ${sum}; fi
 cat >${draft} <<'HASTACK_STATE'
 ${text}
 HASTACK_STATE

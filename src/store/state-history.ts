@@ -4,6 +4,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { currentOwner } from './lock-owner.ts';
 import { writePrivate } from './state-directory.ts';
 import { readStateJson } from './state-json.ts';
 
@@ -18,6 +19,8 @@ const Revision = z.object({
   command: z.string().optional(),
   /** Hash of the spec and its files. */
   spec: z.string(),
+  /** Hashes of the certificate and password files that are new in this revision. */
+  secretFiles: z.record(z.string(), z.string()).optional(),
 });
 export type Revision = z.infer<typeof Revision>;
 
@@ -47,6 +50,11 @@ const LocalHistory = History.extend({
 export type LocalHistory = z.infer<typeof LocalHistory>;
 
 const FILE = 'history.json';
+
+export function authorOf({ command, user }: { readonly command: string; readonly user?: string }): string {
+  const owner = currentOwner(command, user);
+  return `${owner.user}@${owner.hostname}`;
+}
 
 /** Empty in a state directory of an earlier release. */
 export function localHistory(stateRoot: string): LocalHistory {

@@ -1,5 +1,5 @@
 // Operators with a checkout and a state directory each, and three controllers that are directories: the scripts of the lock
-// and of the state's copy run in a real shell.
+// and of the state's copy run in a real shell, those of a deployment on the fake hosts.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,6 +22,7 @@ import { openSecrets } from '../../src/store/secrets.ts';
 import type { Secrets } from '../../src/store/secrets.ts';
 import { sealedState } from '../../src/store/state-bundle.ts';
 import { stateLayout } from '../../src/store/state-directory.ts';
+import { FakeWorld } from './fake-world.ts';
 import { sampleCluster } from './sample-cluster.ts';
 
 export const CONTROLLERS = ['ctl1', 'ctl2', 'ctl3'];
@@ -29,11 +30,17 @@ export const CONTROLLERS = ['ctl1', 'ctl2', 'ctl3'];
 export class Site {
   readonly root = mkdtempSync(join(tmpdir(), 'hastack-operators-'));
   readonly recipients: string[] = [];
+  readonly world = new FakeWorld(CONTROLLERS);
   readonly transport = new FakeTransport(
-    new Map(CONTROLLERS.map((host) => [host, (script: Script) => this.#run(host, script)])),
+    new Map(
+      CONTROLLERS.map((host) => [host, (script: Script, signal: AbortSignal) => this.#run(host, script, signal)]),
+    ),
   );
   /** Changes a script before it runs, to make it fail or stop half way. */
   tamper = (_host: string, text: string): string => text;
+
+  /** Otherwise every other script succeeds without output. */
+  runsDeployments = false;
 
   constructor() {
     onTestFinished(() => rmSync(this.root, { recursive: true }));
@@ -53,9 +60,14 @@ export class Site {
     return CONTROLLERS.map((host) => readFileSync(`${this.copyOn(host)}.sum`, 'utf8').split(' ')[3] ?? 'none');
   }
 
-  #run(host: string, { text }: Script) {
-    if (!/\/var\/lib\/hastack\/(state|lock)/.test(text)) return { code: 0, stdout: '', stderr: '' };
-    const input = this.tamper(host, text).replaceAll('/var/lib/hastack', join(this.root, host));
+  async #run(host: string, script: Script, signal: AbortSignal) {
+    const text = this.tamper(host, script.text);
+    signal.throwIfAborted();
+    if (!/\/var\/lib\/hastack\/(state|lock)/.test(script.text)) {
+      const fake = this.runsDeployments ? this.world.handlers().get(host) : undefined;
+      return fake?.(script, signal) ?? { code: 0, stdout: '', stderr: '' };
+    }
+    const input = text.replaceAll('/var/lib/hastack', join(this.root, host));
     const { status, stdout, stderr } = spawnSync('sh', [], { input, encoding: 'utf8' });
     return { code: status ?? 1, stdout, stderr };
   }
@@ -112,18 +124,22 @@ export class Operator {
 
   /** As 0.2.0: it compares nothing, and writes its state over the copies. */
   async applyWithoutHistory(): Promise<void> {
+    const at = new Date().toISOString();
+    await this.copyWithoutHistory(at);
+    const id = `${at.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')}-old`;
+    mkdirSync(this.state.runs, { recursive: true });
+    writeFileSync(join(this.state.runs, `${id}.jsonl`), JSON.stringify({ event: 'run-started', command: 'apply', at }));
+  }
+
+  async copyWithoutHistory(at: string): Promise<void> {
     const { secrets, knownHosts } = this.state;
     const sealed = sealedState({ cluster: sampleCluster().name, secrets, knownHosts, specText: this.spec });
     const text = (await sealed?.seal()) ?? '';
-    const at = new Date().toISOString();
     for (const path of CONTROLLERS.map((host) => this.#site.copyOn(host))) {
       mkdirSync(join(path, '..'), { recursive: true });
       writeFileSync(path, text);
       writeFileSync(`${path}.sum`, `${sealed?.hash} ${sha256Hex(text)} ${at}\n`);
     }
-    const id = `${at.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')}-old`;
-    mkdirSync(this.state.runs, { recursive: true });
-    writeFileSync(join(this.state.runs, `${id}.jsonl`), JSON.stringify({ event: 'run-started', command: 'apply', at }));
   }
 
   async pull(identity = this.#identity): ReturnType<typeof statePullFlow> {

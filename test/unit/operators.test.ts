@@ -1,6 +1,6 @@
 // Several operators of one cluster: nobody's secrets or spec are reverted by accident.
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { planFlow } from '../../src/operations/apply/plan.ts';
@@ -12,6 +12,7 @@ import { givenRights, keepRights } from '../../src/store/given-rights.ts';
 import { markEntered } from '../../src/store/state-history.ts';
 import { Site } from '../support/operators.ts';
 import type { Operator } from '../support/operators.ts';
+import { PROMISES } from '../support/surface.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -91,10 +92,27 @@ describe('a colleague has applied', () => {
     anna.spec = COURSE;
     await anna.apply();
     anna.spec = OLD;
+    const warned = [expect.stringMatching(/goes back to an earlier spec \(serial 1, anna@.*since serial 2/)];
+    await planFlow(anna.input());
+    expect(anna.said).toEqual(warned);
     await anna.apply();
-    expect(anna.said).toEqual([
-      expect.stringMatching(/goes back to an earlier spec \(serial 1, anna@.*since serial 2/),
-    ]);
+    expect(anna.said).toEqual(warned);
+    await anna.apply();
+    expect(anna.said).toEqual([]);
+  });
+
+  it('stops a password file that she has replaced, but neither a new one nor her own return', async () => {
+    const { anna, ben } = await shared();
+    await ben.apply(undefined, { ldapPassword: 'first' });
+    await anna.apply(undefined, { ldapPassword: 'second' });
+    await expect(ben.apply(undefined, { ldapPassword: 'first' })).rejects.toThrow(
+      /serial 3, anna@.* replaced the LDAP password; you have an older one$/,
+    );
+    await ben.run('reads', {}, () => undefined);
+    expect(ben.said).toEqual([]);
+    await anna.apply(undefined, { ldapPassword: 'first' });
+    await ben.apply(undefined, { ldapPassword: 'third' });
+    expect(readFileSync(join(ben.state.root, 'history.json'), 'utf8')).not.toMatch(/first|second|third/);
   });
 
   it('stops at the lock a run that compared earlier, and releases it', async () => {
@@ -150,7 +168,7 @@ describe('a colleague has applied', () => {
     const { site, anna, ben } = await shared();
     const key = site.recipients.shift() ?? '';
     await ben.apply();
-    expect(ben.said).toEqual([`${key} can no longer read the controllers' copy`]);
+    expect(ben.said).toEqual([expect.stringMatching(`${key} is not in .* can no longer read`)]);
     await expect(anna.apply()).rejects.toMatchObject({
       message: expect.stringMatching(/serial 2, ben@.* is not encrypted for this machine/),
       hint: expect.stringContaining(key),
@@ -218,15 +236,17 @@ describe('controllers', () => {
     expect([site.serials(), await password(anna)]).toEqual([['2', '3', '3'], 'second']);
   });
 
-  it("prefers the majority's revision to a killed run's with the same serial", async () => {
+  it.each([1, 2])("prefers the majority's revision to those of %i runs that reached one controller", async (runs) => {
     const { site, anna, ben } = await shared();
     site.tamper = (host, text) => (host !== 'ctl1' && text.includes('HASTACK_STATE') ? 'exit 1' : text);
-    await expect(anna.apply(rotates('killed'))).rejects.toThrow();
+    for (let run = 1; run <= runs; run += 1)
+      await expect(anna.apply(rotates(`killed ${run}`))).rejects.toThrow(/only 1 of 3/);
     site.tamper = (_host, text) => text;
     site.transport.cut('ctl1');
     ben.spec = COURSE;
     await ben.apply(rotates('applied'));
     site.transport.restore('ctl1');
+    site.transport.cut('ctl2');
     await expect(anna.apply()).rejects.toThrow(/serial 2, ben@/);
     expect(await password(anna)).toBe('applied');
   });
@@ -235,6 +255,9 @@ describe('controllers', () => {
     const { site, anna, ben } = await shared();
     site.tamper = (_host, text) => text.replace(/^mv .*sum\.tmp.*$/m, 'exit 137');
     await expect(anna.apply(rotates('second'))).rejects.toThrow();
+    expect(await ben.pull()).toMatchObject({ serial: 2 });
+    site.tamper = (_host, text) => text.replace(/^mv .*age\.tmp.*$/m, 'exit 137');
+    await expect(anna.apply(rotates('third'))).rejects.toThrow();
     expect(await ben.pull()).toMatchObject({ serial: 2 });
   });
 
@@ -259,6 +282,26 @@ describe('an earlier release', () => {
     anna.spec = COURSE;
     await anna.apply();
     expect([anna.said, site.serials(), await password(anna)]).toEqual([[], ['2', '2', '2'], 'newer']);
+  });
+
+  it('is taken over from the state directory that 79f3b233 wrote, with an edited spec', async () => {
+    const site = new Site();
+    const anna = await site.operator('anna');
+    site.recipients.pop();
+    cpSync(join(PROMISES, '79f3b233/state'), anna.state.root, { recursive: true });
+    const before = await password(anna);
+    await anna.copyWithoutHistory('2026-12-29T05:41:20.000Z');
+    anna.spec = COURSE;
+    await anna.apply();
+    expect([anna.said, site.serials(), await password(anna)]).toEqual([[], ['2', '2', '2'], before]);
+  });
+
+  it("warns its deployer that a colleague's apply will drop her unlisted key", async () => {
+    const { site, anna } = await earlier();
+    const key = site.recipients.shift();
+    await anna.applyWithoutHistory();
+    await anna.apply();
+    expect(anna.said).toEqual([expect.stringContaining(`add your own key ${key}`)]);
   });
 
   it("stops a colleague whose spec differs from its copy's", async () => {

@@ -5,8 +5,8 @@ import { HastackError } from '../../model/error.ts';
 import type { Session } from '../../remote/transport.ts';
 import type { Run } from '../../run/run.ts';
 import { requireUnchanged } from '../../run/sync/fetch.ts';
-import { authorOf, copyState } from '../../run/sync/record.ts';
-import { localHistory } from '../../store/state-history.ts';
+import { copyState } from '../../run/sync/record.ts';
+import { authorOf, localHistory } from '../../store/state-history.ts';
 import { applyCloud } from './cloud-objects.ts';
 import type { CloudWork, MayRemove } from './cloud-objects.ts';
 

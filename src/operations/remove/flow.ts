@@ -62,28 +62,25 @@ export interface Surroundings {
 
 export async function removeHostFlow(input: RunInput, options: RemoveOptions): Promise<ApplyResult> {
   requireHost(input, options.host, `host remove ${options.host}`);
-  return withRun(
-    input,
-    async (run) => {
-      const smaller = { ...run.input, ...options.after };
-      return removeHost(run, options, {
-        openDesk: () => openDesk(run),
-        power: async () => hostPower(run),
-        plan: async (staying) => {
-          const deployed = clusterComponents(smaller.cluster, COMPONENTS);
-          const wish = identityWish(smaller, deployed, NO_RENEWAL);
-          const desired = desiredOf(wish, keptIdentity(wish, run.keeper), undefined);
-          const planned = await planCluster(run.engine, desired, staying);
-          // The deployment would raise these only after the host has been stopped.
-          const guarded = { ...run.engine, cluster: smaller.cluster, deployed, sessions: staying.sessions };
-          return { ...planned.plan, refusals: [...planned.plan.refusals, ...(await guardRefusals(guarded, planned))] };
-        },
-        deploy: async (staying, complete) =>
-          deploy(await renewIdentity({ ...run, input: smaller }, NO_RENEWAL), staying, { complete }),
-      });
-    },
-    { spec: 'applies' },
-  );
+  const act = async (run: Run): Promise<ApplyResult> => {
+    const smaller = { ...run.input, ...options.after };
+    return removeHost(run, options, {
+      openDesk: () => openDesk(run),
+      power: async () => hostPower(run),
+      plan: async (staying) => {
+        const deployed = clusterComponents(smaller.cluster, COMPONENTS);
+        const wish = identityWish(smaller, deployed, NO_RENEWAL);
+        const desired = desiredOf(wish, keptIdentity(wish, run.keeper), undefined);
+        const planned = await planCluster(run.engine, desired, staying);
+        // The deployment would raise these only after the host has been stopped.
+        const guarded = { ...run.engine, cluster: smaller.cluster, deployed, sessions: staying.sessions };
+        return { ...planned.plan, refusals: [...planned.plan.refusals, ...(await guardRefusals(guarded, planned))] };
+      },
+      deploy: async (staying, complete) =>
+        deploy(await renewIdentity({ ...run, input: smaller }, NO_RENEWAL), staying, { complete }),
+    });
+  };
+  return withRun(input, act, { spec: 'applies' });
 }
 
 export async function removeHost(run: Run, options: RemoveOptions, around: Surroundings): Promise<ApplyResult> {

@@ -31,37 +31,34 @@ export async function replaceHostFlow(
   { host, confirm, ...checks }: ReplaceOptions,
 ): Promise<ApplyResult> {
   requireHost(input, host, `host replace ${host}`);
-  return withRun(
-    { ...input, limit: [host] },
-    async (run) => {
-      const reached = { now: await checkReachable(run.engine, run.desired.hosts) };
-      try {
-        const away = reached.now.unreachable.get(host);
-        if (away !== undefined) throw away;
-        const work = {
-          host,
-          planned: await planCluster(run.engine, run.desired, reached.now),
-          ...(await reachOf(run, reached)),
-          ...recoveriesOf(run, host),
-          clock: run.engine.clock,
-          emit: run.engine.emit,
-          ...(run.engine.signal === undefined ? {} : { signal: run.engine.signal }),
-          lock: async () => lockCluster(run, reached.now),
-        };
-        await preflight(run, reached.now.sessions, { ...checks, plan: work.planned.plan });
-        await makeRoom({ ...work, power: await hostPower(run), confirm });
-        const complete = async (): Promise<void> => {
-          await settleIn(work);
-          // The old one may have been out of use when it was lost.
-          await giveBack(run, reached.now.sessions, [host]);
-        };
-        return await deploy(run, reached.now, { complete });
-      } finally {
-        await reached.now.close();
-      }
-    },
-    { spec: 'applies' },
-  );
+  const act = async (run: Run): Promise<ApplyResult> => {
+    const reached = { now: await checkReachable(run.engine, run.desired.hosts) };
+    try {
+      const away = reached.now.unreachable.get(host);
+      if (away !== undefined) throw away;
+      const work = {
+        host,
+        planned: await planCluster(run.engine, run.desired, reached.now),
+        ...(await reachOf(run, reached)),
+        ...recoveriesOf(run, host),
+        clock: run.engine.clock,
+        emit: run.engine.emit,
+        ...(run.engine.signal === undefined ? {} : { signal: run.engine.signal }),
+        lock: async () => lockCluster(run, reached.now),
+      };
+      await preflight(run, reached.now.sessions, { ...checks, plan: work.planned.plan });
+      await makeRoom({ ...work, power: await hostPower(run), confirm });
+      const complete = async (): Promise<void> => {
+        await settleIn(work);
+        // The old one may have been out of use when it was lost.
+        await giveBack(run, reached.now.sessions, [host]);
+      };
+      return await deploy(run, reached.now, { complete });
+    } finally {
+      await reached.now.close();
+    }
+  };
+  return withRun({ ...input, limit: [host] }, act, { spec: 'applies' });
 }
 
 function recoveriesOf({ context }: Run, host: string) {

@@ -83,22 +83,19 @@ export async function restoreStateFlow(
 
 export async function restoreFlow(input: RunInput, options: RestoreOptions): Promise<RestoreResult> {
   const { path, manifest } = openBackup(options.from, input.cluster.name);
-  return withRun(
-    input,
-    async (run) => {
-      const connections = await checkReachable(run.engine, run.desired.hosts);
-      try {
-        return await withClusterLock(run, connections, async (engine) => {
-          const tools = backupTools(run, connections, engine);
-          const prepared = await prepare(run, tools, { path, manifest, options });
-          return act({ run, tools, connections, options }, prepared);
-        });
-      } finally {
-        await connections.close();
-      }
-    },
-    { spec: 'needs' },
-  );
+  const restore = async (run: Run): Promise<RestoreResult> => {
+    const connections = await checkReachable(run.engine, run.desired.hosts);
+    try {
+      return await withClusterLock(run, connections, async (engine) => {
+        const tools = backupTools(run, connections, engine);
+        const prepared = await prepare(run, tools, { path, manifest, options });
+        return act({ run, tools, connections, options }, prepared);
+      });
+    } finally {
+      await connections.close();
+    }
+  };
+  return withRun(input, restore, { spec: 'needs' });
 }
 
 interface Prepared {

@@ -25,18 +25,15 @@ export interface RotateOptions extends ApplyOptions {
 }
 
 export async function rotateFlow(input: RunInput, options: RotateOptions): Promise<ApplyResult> {
-  return withRun(
-    input,
-    async (run) => {
-      const connections = await checkReachable(run.engine, run.desired.hosts);
-      try {
-        return await rotate(run, connections, options);
-      } finally {
-        await connections.close();
-      }
-    },
-    { spec: 'applies' },
-  );
+  const act = async (run: Run): Promise<ApplyResult> => {
+    const connections = await checkReachable(run.engine, run.desired.hosts);
+    try {
+      return await rotate(run, connections, options);
+    } finally {
+      await connections.close();
+    }
+  };
+  return withRun(input, act, { spec: 'applies' });
 }
 
 async function rotate(run: Run, connections: Connections, options: RotateOptions): Promise<ApplyResult> {

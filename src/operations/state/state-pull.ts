@@ -6,7 +6,7 @@ import type { RunInput } from '../../run/run.ts';
 import { compare, keepFetched, specFileOf } from '../../run/sync/compare.ts';
 import { askControllers } from '../../run/sync/newest-state.ts';
 import type { OpenCopy } from '../../run/sync/newest-state.ts';
-import { UNSEEN, fetchEvents, unseenLines } from '../../run/sync/report.ts';
+import { fetchEvents, unseenError } from '../../run/sync/report.ts';
 import { openSecrets, recipientOf, secretsIfThere, valuesOf } from '../../store/secrets.ts';
 import { keepIdentity, restoreState, setAside, writeSpecCopy } from '../../store/state-bundle.ts';
 import { openStateDirectory } from '../../store/state-directory.ts';
@@ -30,8 +30,8 @@ export interface PulledState {
 /** `identity`: the text of an age identity file of one of the recipients. */
 export async function statePullFlow(input: RunInput, identity: string): Promise<PulledState> {
   const state = openStateDirectory(input.stateRoot);
-  const { newest, answered, failed } = await askControllers(input, identity);
-  if (newest === undefined) throw noCopy(input.cluster.name, answered, [...failed.values()][0]);
+  const { newest, copies, failed } = await askControllers(input, identity);
+  if (newest === undefined) throw noCopy(input.cluster.name, copies.length, [...failed.values()][0]);
   const { host, copy, content } = newest;
   if (content instanceof HastackError) throw content;
   const opened = await openLocal(input, state, { content, identity });
@@ -46,8 +46,8 @@ export async function statePullFlow(input: RunInput, identity: string): Promise<
   const notes = [
     ...opened.notes,
     ...events.flatMap((event) => ('message' in event ? [event.message] : [])),
-    ...(comparison.unseen.length === 0 ? [] : [[`${UNSEEN}:`, ...unseenLines(input, comparison)].join('\n  ')]),
-  ];
+    unseenError(input, comparison)?.message.replaceAll('\n', '\n  '),
+  ].filter((note) => note !== undefined);
   const { serial, by } = comparison.revision;
   const about = { host, time: copy.time, serial, ...(by === undefined ? {} : { by }) };
   return { ...about, files: [...files], unreachable: [...failed.keys()], notes };

@@ -14,13 +14,15 @@ import type { RunInput } from '../run.ts';
 import { idOf } from '../state-copy.ts';
 import type { KeptCopy } from '../state-copy.ts';
 import type { OpenCopy } from './newest-state.ts';
+import { replacedFiles } from './secret-files.ts';
+import type { ReplacedFile } from './secret-files.ts';
 import { formerOf, hashesOf, mergeSecrets } from './secret-merge.ts';
 import type { SecretMerge } from './secret-merge.ts';
 import { contentOf, missingChanges, specHash } from './spec-changes.ts';
 import type { FileChanges, SpecSides } from './spec-changes.ts';
 
 /** Commands with which earlier releases wrote the copy. */
-const WRITERS = ['apply', 'rotate', 'host replace', 'host remove'];
+const WRITERS = ['apply', 'rotate', 'host replace', 'host remove', 'rehearse'];
 
 export interface Comparison extends SecretMerge {
   /** Of the copy. */
@@ -32,6 +34,7 @@ export interface Comparison extends SecretMerge {
   readonly after: LocalHistory;
   /** Applied changes that the checkout has never had. */
   readonly unseen: readonly FileChanges[];
+  readonly replacedFiles: readonly ReplacedFile[];
 }
 
 interface Sides {
@@ -49,7 +52,7 @@ export function compare(input: RunInput, { copy, content, mine }: Sides): Compar
   const place = (id: string | undefined): number => before.revisions.findLastIndex((each) => each.id === id);
   // These controllers have missed later revisions, which are known here.
   const behind = bundle.history !== undefined && place(revision.id) >= 0 && revision.id !== last?.id;
-  const own = bundle.history === undefined && isOwn(input, copy, content);
+  const own = bundle.history === undefined && last === undefined && isOwn(input, copy, content);
   const descends = bundle.history?.revisions.some(({ id }) => id === last?.id) ?? false;
   const former = formerOf([before.formerSecrets, bundle.history?.formerSecrets ?? {}]);
   const base = own ? hashes : before.secrets;
@@ -58,7 +61,8 @@ export function compare(input: RunInput, { copy, content, mine }: Sides): Compar
   const known = behind || revision.id === last?.id;
   const wasSeen = own || (known && place(revision.id) <= place(before.seen?.id));
   const unseen = wasSeen ? [] : unseenChanges(input, { base: before.seen?.spec, applied, revisions });
-  if (behind) return { ...merge, outdated: [], revision, descends, before, after: before, unseen };
+  const result = { ...merge, revision, descends, before, unseen, replacedFiles: replacedFiles(input, revisions) };
+  if (behind) return { ...result, outdated: [], after: before };
   // The copy's outdated values stay former ones, also when they are read a second time.
   const current = Object.fromEntries(Object.entries(hashes).filter(([name]) => !merge.outdated.includes(name)));
   const kept = Object.fromEntries(Object.entries(before.secrets).filter(([name]) => !(name in current)));
@@ -72,7 +76,7 @@ export function compare(input: RunInput, { copy, content, mine }: Sides): Compar
     secrets,
     ...(unseen.length === 0 && applied !== undefined ? { seen: { id: revision.id, spec: applied } } : {}),
   };
-  return { ...merge, revision, descends, before, after, unseen };
+  return { ...result, after };
 }
 
 /** The history last: after a kill, the next comparison comes to the same result. Returns where replaced values were kept. */
@@ -118,7 +122,7 @@ function adopted(copy: KeptCopy, last: Revision | undefined, spec: SpecVersion |
   return { serial: (last?.serial ?? 0) + 1, id: idOf(copy), time: copy.time, spec: hash };
 }
 
-/** A copy without history does not say who wrote it, but its time is from the clock of the writer's journal. */
+/** For the first comparison. A copy without history does not name its writer, but its time lies within the writer's journal. */
 function isOwn({ stateRoot }: RunInput, { time }: KeptCopy, { recipients }: OpenCopy): boolean {
   const { runs } = stateLayout(stateRoot);
   return ranAt(runs, time, WRITERS) || (recipients.length === 1 && wasPrunedAfter(runs, time));

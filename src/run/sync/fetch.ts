@@ -7,13 +7,12 @@ import { identityText, recipientOf, valuesOf } from '../../store/secrets.ts';
 import type { Secrets } from '../../store/secrets.ts';
 import { stateLayout } from '../../store/state-directory.ts';
 import type { Run, RunInput } from '../run.ts';
-import { idOf, lookAtCopies, newestCopy } from '../state-copy.ts';
+import { idOf, lookAtCopies, newestCopy, supersedes } from '../state-copy.ts';
 import type { KeptCopy } from '../state-copy.ts';
-import { compare, keepFetched, ownSpec } from './compare.ts';
-import { askControllers, changedMeanwhile, describeRevision } from './newest-state.ts';
+import { compare, keepFetched } from './compare.ts';
+import { askControllers, changedMeanwhile } from './newest-state.ts';
 import type { NewestState, OpenCopy } from './newest-state.ts';
-import { UNSEEN, fetchEvents, unreadableError, unseenError } from './report.ts';
-import { specHash } from './spec-changes.ts';
+import { fetchEvents, goingBack, unreadableError, unseenError, warningOf } from './report.ts';
 
 /**
  * `applies`: the run deploys the spec, and records it in the copy. `needs`: it writes to hosts from the spec, but deploys no
@@ -42,13 +41,12 @@ export async function fetchState(input: RunInput, keeper: Secrets, use: SpecUse)
 
 async function fetchNewest(input: RunInput, keeper: Secrets, use: SpecUse): Promise<Synced> {
   const identity = identityText(stateLayout(input.stateRoot).identity);
-  const { newest } = await askControllers(input, identity);
-  const synced = { use, known: new Set(newest && [idOf(newest.copy)]) };
+  const { newest, copies } = await askControllers(input, identity);
+  const synced = { use, known: new Set(copies.filter(({ whole }) => whole).map(idOf)) };
   if (newest === undefined) return synced;
   const { copy, content } = newest;
   if (content instanceof HastackError) {
-    const error = unreadableError(copy, await recipientOf(identity));
-    stopOrWarn(input, use, { error, warning: error.message });
+    stopOrWarn(input, use, unreadableError(copy, await recipientOf(identity)));
     return { ...synced, newest: { copy } };
   }
   fetchFrom(input, keeper, { ...newest, content, use });
@@ -62,29 +60,14 @@ function fetchFrom(
 ): void {
   const comparison = compare(input, { copy, content, mine: valuesOf(keeper) });
   for (const event of fetchEvents(comparison, keepFetched(input, keeper, comparison))) input.emit(event);
-  const { unseen, revision, after } = comparison;
-  if (unseen.length > 0) {
-    const warning = `${UNSEEN} (${describeRevision(revision)})`;
-    return stopOrWarn(input, use, { error: unseenError(input, comparison), warning });
-  }
-  const mine = ownSpec(input);
-  const hash = use === 'applies' && mine !== undefined ? specHash(mine) : undefined;
-  const at = after.revisions.findLastIndex(({ spec }) => spec === hash);
-  const [earlier, next] = [after.revisions[at], after.revisions[at + 1]];
-  if (earlier === undefined || next === undefined) return undefined;
-  return input.emit({
-    event: 'warning',
-    message: `this goes back to an earlier spec (${describeRevision(earlier)}), and undoes the changes since ${describeRevision(next)}`,
-  });
+  const error = unseenError(input, comparison);
+  if (error !== undefined) stopOrWarn(input, use, error);
+  else if (use === 'applies') for (const event of goingBack(input, comparison)) input.emit(event);
 }
 
-function stopOrWarn(
-  { overwriteChanges = false, emit }: RunInput,
-  use: SpecUse,
-  { error, warning }: { readonly error: HastackError; readonly warning: string },
-): void {
+function stopOrWarn({ overwriteChanges = false, emit }: RunInput, use: SpecUse, error: HastackError): void {
   if (use !== 'reads' && !overwriteChanges) throw error;
-  emit({ event: 'warning', message: overwriteChanges ? `overwriting: ${warning}` : warning });
+  emit(warningOf(error, overwriteChanges ? 'overwriting: ' : ''));
 }
 
 /** Throws if somebody has written a copy since this run read it, or a controller has returned with a newer one. */
@@ -94,7 +77,8 @@ export async function requireUnchanged(
 ): Promise<void> {
   const controllers = desired.lockHosts.flatMap((host) => sessions.get(host) ?? []);
   const { done } = await lookAtCopies(controllers, input.cluster.name);
-  const newest = newestCopy([...done.values(), ...(synced.newest === undefined ? [] : [synced.newest.copy])]);
-  if (newest === undefined || synced.known.has(idOf(newest))) return;
-  throw changedMeanwhile({ ...newest.revision, time: newest.time });
+  const read = synced.newest?.copy;
+  const isNews = (copy: KeptCopy): boolean => !synced.known.has(idOf(copy)) && !(read && supersedes(read, copy));
+  const newer = newestCopy([...done.values()].filter(isNews));
+  if (newer !== undefined) throw changedMeanwhile({ ...newer.revision, time: newer.time });
 }

@@ -30,7 +30,8 @@ export interface NewestState {
 export interface Asked {
   /** Undefined: no host that answers has a copy. */
   readonly newest: NewestState | undefined;
-  readonly answered: number;
+  /** Of each host that answers. */
+  readonly copies: readonly KeptCopy[];
   readonly failed: ReadonlyMap<string, HastackError>;
 }
 
@@ -66,9 +67,10 @@ export async function askSessions(
 ): Promise<Asked> {
   const controllers = controlHosts(cluster).flatMap((host) => sessions.get(host) ?? []);
   const { done, failed } = await lookAtCopies(controllers, cluster.name, signal);
-  const copy = newestCopy(done.values());
+  const copies = [...done.values()];
+  const copy = newestCopy(copies);
   const session = controllers.find(({ host }) => done.get(host) === copy);
-  if (copy === undefined || session === undefined) return { newest: undefined, answered: done.size, failed };
+  if (copy === undefined || session === undefined) return { newest: undefined, copies, failed };
   const text = await readCopy(session, cluster.name, signal);
   const content = await open(text, identity, cluster.name).catch((error: unknown) => {
     if (error instanceof HastackError) return error;
@@ -77,7 +79,7 @@ export async function askSessions(
   const read = content instanceof HastackError ? undefined : content.bundle.history?.revisions.at(-1);
   // Another run wrote between the two reads.
   if (read !== undefined && read.id !== idOf(copy)) throw changedMeanwhile(read);
-  return { newest: { host: session.host, copy, content }, answered: done.size, failed };
+  return { newest: { host: session.host, copy, content }, copies, failed };
 }
 
 async function open(text: string, identity: string, cluster: string): Promise<OpenCopy> {

@@ -7,7 +7,9 @@ import { stateLayout } from '../../store/state-directory.ts';
 import type { RunInput } from '../run.ts';
 import { compare } from './compare.ts';
 import { askControllers, askSessions } from './newest-state.ts';
-import { UNSEEN, unreadableError, unseenLines } from './report.ts';
+import { goingBack, unreadableError, unseenError, warningOf } from './report.ts';
+
+const WILL_STOP = 'apply will stop: ';
 
 /** Returns `secrets` itself if none is newer. Without `sessions` it connects to the controllers. */
 export async function previewSecrets(
@@ -19,14 +21,14 @@ export async function previewSecrets(
   const { newest } = await (sessions ? askSessions(input, sessions, identity) : askControllers(input, identity));
   if (newest === undefined) return secrets;
   const { copy, content } = newest;
-  const warn = (lines: readonly string[]): void => input.emit({ event: 'warning', message: lines.join('\n  ') });
   if (content instanceof HastackError) {
-    warn([`apply will stop: ${unreadableError(copy, await recipientOf(identity)).message}`]);
+    input.emit(warningOf(unreadableError(copy, await recipientOf(identity)), WILL_STOP));
     return secrets;
   }
   const comparison = compare(input, { copy, content, mine: valuesOf(secrets) });
-  const { fetched, unseen } = comparison;
-  if (unseen.length > 0) warn([`apply will stop: ${UNSEEN}:`, ...unseenLines(input, comparison)]);
+  const error = unseenError(input, comparison);
+  for (const event of error ? [warningOf(error, WILL_STOP)] : goingBack(input, comparison)) input.emit(event);
+  const { fetched } = comparison;
   if (fetched.size === 0) return secrets;
   return {
     has: (name) => (fetched.has(name) ? fetched.get(name) !== undefined : secrets.has(name)),

@@ -4,11 +4,10 @@
 import { stableJson } from '../../lib/hash.ts';
 import { HastackError } from '../../model/error.ts';
 import type { Session } from '../../remote/transport.ts';
-import { currentOwner } from '../../store/lock-owner.ts';
 import { identityText, recipientOf, secretsIn, secretsText } from '../../store/secrets.ts';
 import { readLists } from '../../store/shared-lists.ts';
 import { sealedBundle, stateBundle } from '../../store/state-bundle.ts';
-import { keepHistory, localHistory } from '../../store/state-history.ts';
+import { authorOf, keepHistory, localHistory } from '../../store/state-history.ts';
 import type { Revision } from '../../store/state-history.ts';
 import { withClusterLock } from '../cluster-lock.ts';
 import type { LockWish } from '../cluster-lock.ts';
@@ -16,6 +15,7 @@ import type { Run } from '../run.ts';
 import { idOf, lookAtCopies, onSessions, writeCopy } from '../state-copy.ts';
 import { appliedSpec, knownHostsOf, listsOf, ownSpec } from './compare.ts';
 import type { OpenCopy } from './newest-state.ts';
+import { newFiles } from './secret-files.ts';
 import { formerOf, hashesOf } from './secret-merge.ts';
 import { specHash } from './spec-changes.ts';
 
@@ -32,7 +32,7 @@ export async function copyState(
 ): Promise<void> {
   const content = await presentState(run);
   if (content === undefined) return;
-  const changed = differs(content, run.synced.newest?.content);
+  const changed = differs(content, run.synced.newest?.content) || filesOf(run) !== undefined;
   if (!changed && (await lacking(run, sessions)).length === 0) return;
   await withClusterLock(run, { sessions, ...wish, managerStays: true }, async () => {
     if (changed) await addRevision(run, content);
@@ -59,6 +59,12 @@ function differs(mine: OpenCopy, copy: OpenCopy | undefined): boolean {
   const essence = (of: OpenCopy): string =>
     stableJson([hashesOf(of.secrets), of.recipients, appliedSpec(of), listsOf(of)]);
   return copy?.bundle.history === undefined || essence(mine) !== essence(copy);
+}
+
+function filesOf({ input, synced }: Run): Revision['secretFiles'] {
+  return synced.use === 'applies'
+    ? newFiles(input, synced.newest?.content?.bundle.history?.revisions ?? [])
+    : undefined;
 }
 
 /** The controllers that answer and do not have the newest copy. */
@@ -91,10 +97,11 @@ async function addRevision(run: Run, content: OpenCopy): Promise<void> {
   synced.newest = { copy, content: { ...content, bundle } };
 }
 
-function nextRevision({ input, synced }: Run, last: Revision | undefined, spec: string): Revision {
-  const copy = synced.newest?.copy;
+function nextRevision(run: Run, last: Revision | undefined, spec: string): Revision {
+  const { input, synced } = run;
+  const [copy, secretFiles] = [synced.newest?.copy, filesOf(run)];
   // Later than the copy that it replaces, even if the operators' clocks differ.
-  const time = Math.max(input.clock.now(), (Date.parse(copy?.time ?? '') || 0) + 1000);
+  const time = Math.max(input.clock.now(), ...[copy, last].map((each) => (Date.parse(each?.time ?? '') || 0) + 1));
   return {
     serial: Math.max(last?.serial ?? 0, copy?.revision?.serial ?? 0) + 1,
     id: Buffer.from(input.random(8)).toString('hex'),
@@ -102,25 +109,26 @@ function nextRevision({ input, synced }: Run, last: Revision | undefined, spec: 
     by: authorOf(input),
     command: input.command,
     spec,
+    ...(secretFiles && { secretFiles }),
   };
-}
-
-export function authorOf({ command, user }: Run['input']): string {
-  const owner = currentOwner(command, user);
-  return `${owner.user}@${owner.hostname}`;
 }
 
 /** The copy is encrypted for the spec's recipients and its writer. A writer who is not listed loses it at a colleague's apply. */
 async function recipientWarnings({ input, state, synced }: Run, { recipients }: OpenCopy): Promise<readonly string[]> {
-  const before = synced.newest?.content?.recipients ?? [];
-  if (stableJson(before) === stableJson(recipients)) return [];
+  const copy = synced.newest?.content;
+  const before = copy?.recipients ?? [];
+  if (copy?.bundle.history !== undefined && stableJson(before) === stableJson(recipients)) return [];
   const own = await recipientOf(identityText(state.identity));
   const unlisted = recipients.length > 1 && !input.cluster.recipients.includes(own);
   return [
     ...before
       .filter((key) => !recipients.includes(key))
-      .map((key) => `${key} can no longer read the controllers' copy`),
-    ...(unlisted ? [`add your own key ${own} to \`recipients\`, or another operator's apply will lock you out`] : []),
+      .map((key) => `${key} is not in \`recipients\`, and can no longer read the controllers' copy of the state`),
+    ...(unlisted
+      ? [
+          `add your own key ${own} to \`recipients\`, or you cannot read the controllers' copy after another operator's apply`,
+        ]
+      : []),
   ];
 }
 

@@ -4,27 +4,53 @@ import { HastackError } from '../../model/error.ts';
 import type { RunEvent } from '../../model/event.ts';
 import type { RunInput } from '../run.ts';
 import type { KeptCopy } from '../state-copy.ts';
-import { specFileOf } from './compare.ts';
+import { ownSpec, specFileOf } from './compare.ts';
 import type { Comparison } from './compare.ts';
 import { describeRevision } from './newest-state.ts';
+import { specHash } from './spec-changes.ts';
 
 const MOST = { names: 4, revisions: 5, lines: 40 };
 
-export const UNSEEN = 'somebody else has applied changes that this checkout does not have';
 const OVERRIDE = '`hastack apply --overwrite-changes`';
 
-export function unseenError(input: RunInput, comparison: Comparison): HastackError {
+/** Undefined: the checkout has all that was applied. */
+export function unseenError(input: RunInput, comparison: Comparison): HastackError | undefined {
+  const lines = [
+    ...specLines(input, comparison),
+    ...comparison.replacedFiles.map(
+      ({ name, by }) => `${describeRevision(by)} replaced ${name}; you have an older one`,
+    ),
+  ];
+  if (lines.length === 0) return undefined;
   return new HastackError({
     code: 'refused',
-    message: [`${UNSEEN}:`, ...unseenLines(input, comparison)].join('\n'),
+    message: ['somebody else has applied changes that this checkout does not have:', ...lines].join('\n'),
     hint:
-      'Nothing was changed. Get their spec from version control, or merge the copy that `hastack state pull` writes to the ' +
-      `state directory. To undo their changes instead: ${OVERRIDE}`,
+      'Nothing was changed. Get their files, or merge the spec that `hastack state pull` writes to the state directory. ' +
+      `To undo their changes instead: ${OVERRIDE}`,
   });
 }
 
+export function warningOf({ message }: HastackError, prefix: string): RunEvent {
+  return { event: 'warning', message: `${prefix}${message.replaceAll('\n', '\n  ')}` };
+}
+
+/** A warning if the spec was applied before, and another one since. */
+export function goingBack(input: RunInput, { after: { revisions }, revision }: Comparison): readonly RunEvent[] {
+  const mine = ownSpec(input);
+  const hash = mine && specHash(mine);
+  const at = revisions.findLastIndex(({ spec }) => spec === hash);
+  const [earlier, next] = [revisions[at], revisions[at + 1]];
+  // A resumed `host remove` is given the spec that still has the host.
+  if (earlier === undefined || next === undefined || revision.spec === hash || input.command === 'host remove')
+    return [];
+  const message = `this goes back to an earlier spec (${describeRevision(earlier)}), and undoes the changes since ${describeRevision(next)}`;
+  return [{ event: 'warning', message }];
+}
+
 /** The revisions that changed the spec since the last one seen, then the difference. */
-export function unseenLines(input: RunInput, { before, after, unseen, revision }: Comparison): readonly string[] {
+function specLines(input: RunInput, { before, after, unseen, revision }: Comparison): readonly string[] {
+  if (unseen.length === 0) return [];
   const { revisions } = after;
   const seen = revisions.findLastIndex(({ id }) => id === before.seen?.id);
   const changes = revisions.filter(({ spec }, at) => at > seen && spec !== revisions[at - 1]?.spec);
