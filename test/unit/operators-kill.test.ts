@@ -14,7 +14,7 @@ const WRITES = /HASTACK_STATE|echo taken|echo released|"op":"write-file"/;
 /** Keystone's file holds the spec and the password. Returns the error; the lock of a killed run is taken over. */
 async function deploy(operator: Operator, { password, signal }: { password?: string; signal?: AbortSignal } = {}) {
   const deployed = withRun(
-    operator.input(signal && { signal }),
+    operator.input({ cluster: { ...operator.input().cluster, services: {} }, ...(signal && { signal }) }),
     async (real) => {
       if (password !== undefined) real.keeper.set(ADMIN, password);
       const desired = fakeCluster(CONTROLLERS, { keystoneConfig: `${operator.spec} ${real.keeper.get(ADMIN)}` });
@@ -62,7 +62,7 @@ describe.each([
     site.runsDeployments = true;
     const [anna, ben] = [await site.operator('anna'), await site.operator('ben')];
     const configs = () => CONTROLLERS.map((host) => site.world.host(host).files.get('keystone.conf'));
-    expect(await deploy(anna)).toBeUndefined();
+    expect(await deploy(anna, { password: 'first' })).toBeUndefined();
     await ben.pull();
     const stopped: boolean[] = [];
     for (let write = 1, killed = true; killed; write += 1) {

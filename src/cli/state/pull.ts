@@ -1,4 +1,4 @@
-// hastack state pull: the operator's state back from the control hosts.
+// hastack state pull: fetches the operator's state from the control hosts.
 import { join } from 'node:path';
 import { HastackError } from '../../model/error.ts';
 import { command } from '../command.ts';
