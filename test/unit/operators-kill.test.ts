@@ -20,8 +20,7 @@ async function deploy(operator: Operator, { password, signal }: { password?: str
       const desired = fakeCluster(CONTROLLERS, { keystoneConfig: `${operator.spec} ${real.keeper.get(ADMIN)}` });
       const engine = { ...real.engine, kinds: fakeKinds };
       const run = { ...real, desired, engine, context: { ...real.context, deployed: [] } };
-      const connections = await checkReachable(engine, CONTROLLERS);
-      return (await converge(run, connections, { breakLock: true }).finally(connections.close)).error;
+      return (await converge(run, await checkReachable(engine, CONTROLLERS), { breakLock: true })).error;
     },
     { begins: true, spec: 'applies' },
   );
