@@ -22,7 +22,8 @@ function withLocks(world: FakeWorld): ReadonlyMap<string, FakeHandler> {
     [...world.handlers()].map(([host, handler]): [string, FakeHandler] => [
       host,
       (script, signal) => {
-        const stdout = /echo (taken|renewed|released)/.exec(script.text)?.[1];
+        // `none`: there is no copy of the state.
+        const stdout = /echo (taken|renewed|released|none)/.exec(script.text)?.[1];
         return stdout === undefined ? handler(script, signal) : { code: 0, stdout, stderr: '' };
       },
     ]),
