@@ -62,7 +62,7 @@ export interface Surroundings {
 
 export async function removeHostFlow(input: RunInput, options: RemoveOptions): Promise<ApplyResult> {
   requireHost(input, options.host, `host remove ${options.host}`);
-  return withRun(input, async (run) => {
+  const act = async (run: Run): Promise<ApplyResult> => {
     const smaller = { ...run.input, ...options.after };
     return removeHost(run, options, {
       openDesk: () => openDesk(run),
@@ -79,7 +79,8 @@ export async function removeHostFlow(input: RunInput, options: RemoveOptions): P
       deploy: async (staying, complete) =>
         deploy(await renewIdentity({ ...run, input: smaller }, NO_RENEWAL), staying, { complete }),
     });
-  });
+  };
+  return withRun(input, act, { spec: 'applies' });
 }
 
 export async function removeHost(run: Run, options: RemoveOptions, around: Surroundings): Promise<ApplyResult> {

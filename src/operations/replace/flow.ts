@@ -31,7 +31,7 @@ export async function replaceHostFlow(
   { host, confirm, ...checks }: ReplaceOptions,
 ): Promise<ApplyResult> {
   requireHost(input, host, `host replace ${host}`);
-  return withRun({ ...input, limit: [host] }, async (run) => {
+  const act = async (run: Run): Promise<ApplyResult> => {
     const reached = { now: await checkReachable(run.engine, run.desired.hosts) };
     try {
       const away = reached.now.unreachable.get(host);
@@ -57,7 +57,8 @@ export async function replaceHostFlow(
     } finally {
       await reached.now.close();
     }
-  });
+  };
+  return withRun({ ...input, limit: [host] }, act, { spec: 'applies' });
 }
 
 function recoveriesOf({ context }: Run, host: string) {

@@ -22,7 +22,8 @@ function withLocks(world: FakeWorld): ReadonlyMap<string, FakeHandler> {
     [...world.handlers()].map(([host, handler]): [string, FakeHandler] => [
       host,
       (script, signal) => {
-        const stdout = /echo (taken|renewed|released)/.exec(script.text)?.[1];
+        // `none`: there is no copy of the state.
+        const stdout = /echo (taken|renewed|released|none)/.exec(script.text)?.[1];
         return stdout === undefined ? handler(script, signal) : { code: 0, stdout, stderr: '' };
       },
     ]),
@@ -45,7 +46,14 @@ async function run(
   const engine = { ...input, transport, kinds: fakeKinds, signal: killed.signal };
   const context = { cluster: input.cluster, deployed: [] };
   const state = { secrets: '/nonexistent' };
-  const opened = { input, engine, desired: fakeCluster(HOSTS), context, state } as unknown as Run;
+  const opened = {
+    input,
+    engine,
+    desired: fakeCluster(HOSTS),
+    context,
+    state,
+    synced: { use: 'needs', known: new Set() },
+  } as unknown as Run;
   const work =
     service === undefined
       ? applyPhase(opened, await checkReachable(engine, HOSTS))
