@@ -24,8 +24,8 @@ const COMMON: readonly HaproxySection[] = [
   {
     keyword: 'global',
     lines: [
-      ['log', 'stderr', 'format', 'short', 'daemon', 'notice'],
-      ['maxconn', '20000'],
+      // Only errors at its start. "No server available" would follow every restart of a service.
+      ['quiet'],
       ['ssl-default-bind-options', 'ssl-min-ver', 'TLSv1.3'],
       ['ca-base', TLS_DIRECTORY],
       ['crt-base', TLS_DIRECTORY],
@@ -34,7 +34,6 @@ const COMMON: readonly HaproxySection[] = [
   {
     keyword: 'defaults',
     lines: [
-      ['log', 'global'],
       ['mode', 'tcp'],
       ['retries', '0'],
       ['timeout', 'connect', '10s'],
@@ -87,6 +86,7 @@ export function tlsProxy(ctx: HostContext, proxy: TlsProxy, sections: readonly H
           ProtectSystem: 'strict',
           ProtectHome: 'yes',
           NoNewPrivileges: 'yes',
+          // HAProxy derives its limit on connections from this.
           LimitNOFILE: 65_536,
           Nice: proxy.nice,
         },
