@@ -35,9 +35,10 @@ it('compares the lines of a roster in any encoding', () => {
 it('shows no value that may be secret', () => {
   const applied = `config: { nova.conf: { vendor: { key: hunter2 } } }
 instances: [{ name: web, userData: hunter2 }]
+monitoring: { heartbeat: "https://ping.example.org/hunter2" }
 apt: { mirror: "https://me:hunter2@example.org" }`;
   for (const lines of [missing('a: 1', applied, 'a: 1'), missing(applied, 'a: 1', applied)]) {
-    expect(lines.join('\n')).toMatch(/config.*\n.*"web".*\n.*example\.org/);
+    expect(lines.join('\n')).toMatch(/config.*\n.*"web".*\n.*heartbeat.*\n.*example\.org/);
     expect(lines.join('\n')).not.toContain('hunter2');
   }
 });

@@ -7,7 +7,7 @@ import type { SpecVersion } from '../../store/state-history.ts';
 
 const LINE_LENGTH = 200;
 /** Free text, in which nothing marks a password. */
-const HIDDEN = /^(config|userData|webhooks?|url|proxy|repository)$/;
+const HIDDEN = /^(config|userData|webhooks?|heartbeat|url|proxy|repository)$/;
 
 export interface SpecSides {
   /** The last one that the checkout is known to have had; undefined: every difference counts. */
