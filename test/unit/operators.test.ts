@@ -207,6 +207,19 @@ describe('secrets', () => {
   });
 });
 
+describe('a password that was typed in again', () => {
+  it("does not undo a colleague's later one", async () => {
+    const { anna, ben } = await shared();
+    await anna.apply(({ keeper }) => keeper.set('bmc/ctl1', 'first'));
+    await ben.pull();
+    markEntered(ben.state.root, ['bmc/ctl1']);
+    await ben.apply();
+    await anna.apply(({ keeper }) => keeper.set('bmc/ctl1', 'second'));
+    await ben.apply();
+    expect((await ben.secrets()).get('bmc/ctl1')).toBe('second');
+  });
+});
+
 describe('controllers', () => {
   it('ignores the older copy of one that was down, and updates it', async () => {
     const { site, anna, ben } = await shared();

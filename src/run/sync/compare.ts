@@ -74,6 +74,8 @@ export function compare(input: RunInput, { copy, content, mine }: Sides): Compar
     revisions,
     formerSecrets: formerOf([former, before.secrets, replaced], secrets),
     secrets,
+    // Once the copy has the value, a colleague's later one is newer.
+    entered: before.entered.filter((name) => mine.get(name) !== theirs.get(name)),
     ...(unseen.length === 0 && applied !== undefined ? { seen: { id: revision.id, spec: applied } } : {}),
   };
   return { ...result, after };
