@@ -364,6 +364,14 @@ describe('state pull', () => {
     expect(await password(ben)).toBe(await password(anna));
   });
 
+  it('keeps the secrets of a directory that lacks only the identity', async () => {
+    const { ben } = await shared();
+    (await ben.secrets()).set('bmc/ctl1', 'typed');
+    rmSync(ben.state.identity);
+    expect(await ben.pull()).toMatchObject({ files: [ben.state.identity], notes: [] });
+    expect((await ben.secrets()).get('bmc/ctl1')).toBe('typed');
+  });
+
   it("keeps secrets that were made under an identity which is no recipient's", async () => {
     const { site, anna } = await shared();
     const carol = await site.operator('carol');

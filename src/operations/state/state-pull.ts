@@ -66,9 +66,12 @@ async function openLocal(
     await openSecrets(options);
     return { files: keepIdentity(state.identity, identity), notes: [] };
   }
+  // A fresh clone has secrets.yaml, but no identity that opens it.
+  const files = keepIdentity(state.identity, identity);
+  if (await isReadable(options)) return { files, notes: [] };
   const aside = setAside(state.secrets, clock.now(), 'move');
   return {
-    files: restoreState(state, content.bundle, identity),
+    files: [...files, ...restoreState(state, content.bundle, identity)],
     notes: aside === undefined ? [] : [`${state.secrets} could not be read; it is kept as ${aside}`],
   };
 }
