@@ -66,13 +66,15 @@ export function compare(input: RunInput, { copy, content, mine }: Sides): Compar
   // The copy's outdated values stay former ones, also when they are read a second time.
   const current = Object.fromEntries(Object.entries(hashes).filter(([name]) => !merge.outdated.includes(name)));
   const kept = Object.fromEntries(Object.entries(before.secrets).filter(([name]) => !(name in current)));
-  const secrets = descends ? current : { ...kept, ...current };
+  const secrets = descends || merge.reinstalled ? current : { ...kept, ...current };
   const replaced = hashesOf(new Map([...mine].filter(([name]) => merge.fetched.has(name))));
+  // Another installation's secrets were not replaced: it may still run.
+  const formerLists = merge.reinstalled ? [bundle.history?.formerSecrets ?? {}] : [former, before.secrets, replaced];
   const after: LocalHistory = {
     ...before,
     ...(bundle.history === undefined ? {} : listsOf(content)),
     revisions,
-    formerSecrets: formerOf([former, before.secrets, replaced], secrets),
+    formerSecrets: formerOf(formerLists, secrets),
     secrets,
     // Once the copy has the value, a colleague's later one is newer.
     entered: before.entered.filter((name) => mine.get(name) !== theirs.get(name)),

@@ -4,6 +4,7 @@
 import { sha256Hex } from '../../lib/hash.ts';
 import { parseRing } from '../../lib/key-ring.ts';
 import type { History } from '../../store/state-history.ts';
+import { CA_KEY } from '../identity/identity.ts';
 
 /** Per secret. Keys are rotated four times a year. */
 const FORMER_KEPT = 40;
@@ -31,26 +32,35 @@ export interface SecretMerge {
   readonly conflicts: readonly string[];
   /** The copy has a value that had been replaced. */
   readonly outdated: readonly string[];
+  /** Neither history has the other's CA key: the cluster was reinstalled, and only typed-in secrets still apply. */
+  readonly reinstalled: boolean;
 }
 
 export function mergeSecrets(sides: SecretSides): SecretMerge {
   const names = [...new Set([...sides.mine.keys(), ...sides.theirs.keys()])].toSorted();
-  const verdicts = names.map((name) => ({ name, verdict: verdictOn(name, sides) }));
+  const reinstalled = verdictOn(CA_KEY, sides) === 'conflict';
+  const verdicts = names.map((name) => ({ name, verdict: verdictOn(name, sides, reinstalled) }));
   const named = (...wanted: readonly Verdict[]): readonly string[] =>
     verdicts.filter(({ verdict }) => wanted.includes(verdict)).map(({ name }) => name);
   return {
     fetched: new Map(named('fetch', 'conflict').map((name) => [name, sides.theirs.get(name)])),
     conflicts: named('conflict'),
     outdated: named('outdated'),
+    reinstalled,
   };
 }
 
 type Verdict = 'keep' | 'outdated' | 'fetch' | 'conflict';
 
-function verdictOn(name: string, { base, former, descends, entered, ...sides }: SecretSides): Verdict {
+function verdictOn(
+  name: string,
+  { base, former, descends, entered, ...sides }: SecretSides,
+  reinstalled = false,
+): Verdict {
   const [mine, theirs] = [sides.mine.get(name), sides.theirs.get(name)];
   if (mine === theirs || entered.includes(name)) return 'keep';
   if (mine === undefined) return 'fetch';
+  if (reinstalled) return 'conflict';
   const replaced = (value: string): boolean => former[name]?.includes(hashOf(name, value)) === true;
   const unchanged = (value: string): boolean => base[name] === hashOf(name, value);
   if (theirs === undefined) return descends && replaced(mine) ? 'fetch' : 'keep';
