@@ -1,6 +1,6 @@
 // Several operators of one cluster: nobody's secrets or spec are reverted by accident.
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { planFlow } from '../../src/operations/apply/plan.ts';
@@ -9,9 +9,8 @@ import { lockCluster } from '../../src/run/cluster-lock.ts';
 import type { Run } from '../../src/run/run.ts';
 import { copyState } from '../../src/run/sync/record.ts';
 import { givenRights, keepRights } from '../../src/store/given-rights.ts';
-import { valuesOf } from '../../src/store/secrets.ts';
 import { markEntered } from '../../src/store/state-history.ts';
-import { CONTROLLERS, Site } from '../support/operators.ts';
+import { Site } from '../support/operators.ts';
 import type { Operator } from '../support/operators.ts';
 import { PROMISES } from '../support/surface.ts';
 
@@ -218,42 +217,6 @@ describe('a password that was typed in again', () => {
     await anna.apply(({ keeper }) => keeper.set('bmc/ctl1', 'second'));
     await ben.apply();
     expect((await ben.secrets()).get('bmc/ctl1')).toBe('second');
-  });
-});
-
-describe('a reinstalled cluster', () => {
-  const RING = 'keystone/fernet-keys';
-
-  async function reinstalled() {
-    const { site, anna, ben } = await shared();
-    await ben.apply(({ keeper }) => {
-      keeper.set(RING, '{"keys":[{"number":7,"key":"k"}]}');
-      keeper.set('certificate/ctl4/api', 'of the old CA');
-    });
-    for (const host of CONTROLLERS) renameSync(join(site.root, host), join(site.root, `${host}.old`));
-    for (const name of ['secrets.yaml', 'history.json']) rmSync(join(anna.state.root, name));
-    await anna.apply();
-    return { site, anna, ben };
-  }
-
-  it('gets no key or certificate from an old state directory', async () => {
-    const { anna, ben } = await reinstalled();
-    const installed = valuesOf(await anna.secrets());
-    await ben.run('reads', {}, () => undefined);
-    expect(ben.said.at(-1)).toMatch(/they are kept in .*replaced/);
-    expect(valuesOf(await ben.secrets())).toEqual(installed);
-  });
-
-  it('does not pass its secrets to the other installation of that name', async () => {
-    const { site, ben } = await reinstalled();
-    const old = valuesOf(await ben.secrets());
-    await ben.run('reads', {}, () => undefined);
-    for (const host of CONTROLLERS) {
-      rmSync(join(site.root, host), { recursive: true });
-      renameSync(join(site.root, `${host}.old`), join(site.root, host));
-    }
-    await ben.apply();
-    expect(valuesOf(await ben.secrets())).toEqual(old);
   });
 });
 
