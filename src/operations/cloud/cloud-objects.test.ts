@@ -278,6 +278,13 @@ describe('what a cloud holds', () => {
     expect(cloud.changes).toEqual([]);
   });
 
+  it('names `state pull` when the password is refused', async () => {
+    cloud.fail(/auth\/tokens/, Infinity, 401);
+    await expect(applyCloud(work(), never)).rejects.toMatchObject({
+      hint: expect.stringContaining('hastack state pull') as string,
+    });
+  });
+
   it('says what is wrong with its place in the file', async () => {
     const wrong = async (from: string, to: string): Promise<string> => {
       const error: unknown = await applyCloud(work(SPEC.replace(from, to)), never).catch((each: unknown) => each);

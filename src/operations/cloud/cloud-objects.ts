@@ -237,7 +237,7 @@ async function answered<T>({ signal }: CloudAccess, ask: () => Promise<T>): Prom
       code: 'unreachable',
       message: `the cloud could not be read: ${errorText(error)}`,
       hint: isStatus(error, 401, 403)
-        ? 'log in as an administrator of the whole cloud'
+        ? 'log in as an administrator of the whole cloud; if another operator has changed the password of admin, run `hastack state pull`'
         : 'when it answers again, run the same command again',
       cause: error,
     });
