@@ -207,6 +207,19 @@ describe('secrets', () => {
   });
 });
 
+describe('a password that was typed in again', () => {
+  it("does not undo a colleague's later one", async () => {
+    const { anna, ben } = await shared();
+    await anna.apply(({ keeper }) => keeper.set('bmc/ctl1', 'first'));
+    await ben.pull();
+    markEntered(ben.state.root, ['bmc/ctl1']);
+    await ben.apply();
+    await anna.apply(({ keeper }) => keeper.set('bmc/ctl1', 'second'));
+    await ben.apply();
+    expect((await ben.secrets()).get('bmc/ctl1')).toBe('second');
+  });
+});
+
 describe('controllers', () => {
   it('ignores the older copy of one that was down, and updates it', async () => {
     const { site, anna, ben } = await shared();
@@ -349,6 +362,14 @@ describe('state pull', () => {
     const { notes } = await ben.pull();
     expect(existsSync(notes[0]?.split(' ').at(-1) ?? '')).toBe(true);
     expect(await password(ben)).toBe(await password(anna));
+  });
+
+  it('keeps the secrets of a directory that lacks only the identity', async () => {
+    const { ben } = await shared();
+    (await ben.secrets()).set('bmc/ctl1', 'typed');
+    rmSync(ben.state.identity);
+    expect(await ben.pull()).toMatchObject({ files: [ben.state.identity], notes: [] });
+    expect((await ben.secrets()).get('bmc/ctl1')).toBe('typed');
   });
 
   it("keeps secrets that were made under an identity which is no recipient's", async () => {
