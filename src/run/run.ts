@@ -11,7 +11,7 @@ import type { Position } from '../model/error.ts';
 import type { Emit } from '../model/event.ts';
 import type { Transport } from '../remote/transport.ts';
 import { resourceKinds } from '../resources/registry.ts';
-import { openSecrets } from '../store/secrets.ts';
+import { openKeptSecrets } from '../store/secrets.ts';
 import type { Secrets } from '../store/secrets.ts';
 import { hasSecrets, openStateDirectory } from '../store/state-directory.ts';
 import type { StateDirectory } from '../store/state-directory.ts';
@@ -166,7 +166,7 @@ async function identify(input: RunInput, keeper: Secrets, renew: Renewals): Prom
 async function secretsOf(input: RunInput, state: StateDirectory, begins: boolean): Promise<Secrets> {
   const { secrets, identity } = state;
   const open = async () =>
-    openSecrets({ secrets, identity, recipients: input.cluster.recipients, random: input.random });
+    openKeptSecrets({ secrets, identity, recipients: input.cluster.recipients, random: input.random });
   const there = hasSecrets(state) ? await open() : undefined;
   if (there === undefined || !hasIdentity(there)) await mayBeginState(input, begins);
   return there ?? open();

@@ -46,31 +46,31 @@ export interface Secrets {
   remove(name: string): void;
   /** In one write; undefined removes a secret. */
   update(values: ReadonlyMap<string, string | undefined>): void;
+  /** For these recipients and this operator. A change makes a new data key, because those who left know the old one. */
+  encryptFor(recipients: readonly string[]): Promise<void>;
 }
 
 export type SecretReader = Pick<Secrets, 'get' | 'has'>;
 export type ListedSecrets = Pick<Secrets, 'get' | 'has' | 'names'>;
 
 export async function openSecrets(options: SecretsOptions): Promise<Secrets> {
+  const store = await openKeptSecrets(options);
+  await store.encryptFor(options.recipients);
+  return store;
+}
+
+/** An existing file keeps its recipients: the spec may be outdated, and list one who has left. */
+export async function openKeptSecrets(options: SecretsOptions): Promise<Secrets> {
   const identity = await ownIdentity(options);
-  const recipients = [...new Set([await identityToRecipient(identity), ...options.recipients])].toSorted();
-  if (!existsSync(options.secrets)) return newStore(options, recipients);
-  const { store, file, text } = await readStore(options, identity);
-  if (sameList(file.recipients, recipients)) return store;
-  // Somebody came or went: a new data key, because those who left know the old one.
-  const renewed = await emptyFile(options, recipients);
-  const values = Object.fromEntries(
-    store.names().map((name) => [name, seal(options.random, renewed.key, { name, value: store.get(name) })]),
-  );
-  const next = secretStore(options, { key: renewed.key, file: { ...renewed.file, values }, text });
-  next.save();
-  return next;
+  if (existsSync(options.secrets)) return readStore(options, identity);
+  const empty = await emptyFile(options, await withOwn(identity, options.recipients));
+  return secretStore(options, { ...empty, identity, text: undefined });
 }
 
 /** For who only looks: writes nothing, whoever the recipients are. Undefined: there are none here, or no identity. */
 export async function secretsIfThere(options: SecretsOptions): Promise<ListedSecrets | undefined> {
   if (!existsSync(options.secrets) || !existsSync(options.identity)) return undefined;
-  return (await readStore(options, await ownIdentity(options))).store;
+  return readStore(options, await ownIdentity(options));
 }
 
 export function valuesOf(secrets: ListedSecrets): ReadonlyMap<string, string> {
@@ -115,23 +115,23 @@ export function secretKeys(identity: string): readonly string[] {
   });
 }
 
-async function readStore(options: SecretsOptions, identity: string) {
+async function readStore(options: SecretsOptions, identity: string): Promise<Secrets> {
   const text = readFileSync(options.secrets, 'utf8');
   const file = parseFile(options.secrets, text);
   const key = await unwrap(options, file, identity);
-  return { store: secretStore(options, { key, file, text }), file, text };
+  return secretStore(options, { identity, key, file, text });
 }
 
 interface Opened {
+  readonly identity: string;
   readonly key: Uint8Array;
   readonly file: SecretsFile;
   /** What the file held when it was read or written last; undefined: there was none. */
   readonly text: string | undefined;
 }
 
-async function newStore(options: SecretsOptions, recipients: readonly string[]): Promise<Secrets> {
-  const { key, file } = await emptyFile(options, recipients);
-  return secretStore(options, { key, file, text: undefined });
+async function withOwn(identity: string, recipients: readonly string[]): Promise<readonly string[]> {
+  return [...new Set([await identityToRecipient(identity), ...recipients])].toSorted();
 }
 
 async function emptyFile(
@@ -145,28 +145,35 @@ async function emptyFile(
   return { key, file: { version: 1, recipients: [...recipients], key: wrapped, values: {} } };
 }
 
-function secretStore(options: SecretsOptions, opened: Opened): Secrets & { save(): void } {
-  const { key } = opened;
-  const values = new Map(Object.entries(opened.file.values));
-  let text = opened.text;
+function secretStore(options: SecretsOptions, opened: Opened): Secrets {
+  let { key, file, text } = opened;
+  const values = new Map(Object.entries(file.values));
   const save = (): void => {
     refuseOverwrite(options.secrets, text);
     const sorted = Object.fromEntries([...values].toSorted(([a], [b]) => (a < b ? -1 : 1)));
-    text = render({ ...opened.file, values: sorted });
+    text = render({ ...file, values: sorted });
     writeAtomically(options.secrets, text);
   };
   const put = (name: string, value: string): void => {
     values.set(name, seal(options.random, key, { name, value }));
   };
+  const get = (name: string): string => {
+    const sealed = values.get(name);
+    if (sealed === undefined) throw missing(options.secrets, name);
+    return unseal(options.secrets, key, { name, sealed });
+  };
+  const update: Secrets['update'] = (changes) => {
+    for (const [name, value] of changes) {
+      if (value === undefined) values.delete(name);
+      else put(name, value);
+    }
+    if (changes.size > 0) save();
+  };
   return {
-    save,
+    get,
+    update,
     has: (name) => values.has(name),
     names: () => [...values.keys()].toSorted(),
-    get(name) {
-      const sealed = values.get(name);
-      if (sealed === undefined) throw missing(options.secrets, name);
-      return unseal(options.secrets, key, { name, sealed });
-    },
     ensure(wanted) {
       const fresh = wanted.filter(({ name }) => !values.has(name));
       for (const { name, kind } of fresh) put(name, generateSecret(kind, options.random));
@@ -174,19 +181,16 @@ function secretStore(options: SecretsOptions, opened: Opened): Secrets & { save(
       return fresh.map(({ name }) => name);
     },
     generate: (kind) => generateSecret(kind, options.random),
-    set(name, value) {
-      put(name, value);
-      save();
-    },
-    remove(name) {
-      if (values.delete(name)) save();
-    },
-    update(changes) {
-      for (const [name, value] of changes) {
-        if (value === undefined) values.delete(name);
-        else put(name, value);
-      }
-      if (changes.size > 0) save();
+    set: (name, value) => update(new Map([[name, value]])),
+    remove: (name) => update(new Map(values.has(name) ? [[name, undefined]] : [])),
+    async encryptFor(others) {
+      const recipients = await withOwn(opened.identity, others);
+      if (sameList(file.recipients, recipients)) return;
+      const renewed = await emptyFile(options, recipients);
+      const plain = [...values.keys()].map((name) => [name, get(name)] as const);
+      ({ key, file } = renewed);
+      for (const [name, value] of plain) put(name, value);
+      if (text !== undefined) save();
     },
   };
 }

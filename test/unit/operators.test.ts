@@ -9,6 +9,7 @@ import { lockCluster } from '../../src/run/cluster-lock.ts';
 import type { Run } from '../../src/run/run.ts';
 import { copyState } from '../../src/run/sync/record.ts';
 import { givenRights, keepRights } from '../../src/store/given-rights.ts';
+import { recipientsOf } from '../../src/store/sealed-file.ts';
 import { markEntered } from '../../src/store/state-history.ts';
 import { Site } from '../support/operators.ts';
 import type { Operator } from '../support/operators.ts';
@@ -49,6 +50,22 @@ describe('a colleague has applied', () => {
     await ben.apply(undefined, { overwriteChanges: true });
     await expect(anna.apply()).rejects.toThrow(/serial 3, ben@[^]*- cloud: /);
     expect([await password(anna), await password(ben)]).toEqual(['second', 'second']);
+  });
+
+  it('encrypts newer secrets for no removed recipient, although the old spec still lists one', async () => {
+    const { site, anna, ben } = await shared();
+    await site.operator('leaver');
+    await anna.apply();
+    await ben.apply();
+    const [leaver, staying] = [site.recipients.at(-1), site.recipients.slice(0, -1)];
+    expect(recipientsOf(ben.state.secrets)).toContain(leaver);
+    anna.spec = `${OLD}recipients: [${staying.join(', ')}]\n`;
+    await anna.apply(rotates('second'), { cluster: { ...anna.input().cluster, recipients: staying } });
+    await ben.run('reads', {}, (run) => expect(run.keeper.get(ADMIN)).toBe('second'));
+    expect(recipientsOf(ben.state.secrets)).toEqual(staying.toSorted());
+    site.tamper = () => 'exit 1';
+    await ben.run('reads', {}, () => undefined);
+    expect(recipientsOf(ben.state.secrets)).toEqual(staying.toSorted());
   });
 
   it('lets a pulled spec through, also with further edits, and writes nothing when nothing is new', async () => {

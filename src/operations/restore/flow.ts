@@ -26,7 +26,7 @@ import type { BackupManifest } from '../../store/backup-directory.ts';
 import { continuedAttempt, forgetAttempt, rememberAttempt } from '../../store/restore-attempt.ts';
 import type { RestoreAttempt } from '../../store/restore-attempt.ts';
 import { readSealedText } from '../../store/sealed-file.ts';
-import { openSecrets } from '../../store/secrets.ts';
+import { openKeptSecrets } from '../../store/secrets.ts';
 import { openSealedState, restoreState } from '../../store/state-bundle.ts';
 import { openStateDirectory } from '../../store/state-directory.ts';
 import { markEntered } from '../../store/state-history.ts';
@@ -197,7 +197,7 @@ async function act({ run, tools, connections, options }: Acting, prepared: Prepa
 async function keepSecrets(run: Run, values: Readonly<Record<string, string>>): Promise<void> {
   const { secrets, identity } = run.state;
   const { cluster, random } = run.input;
-  const keeper = await openSecrets({ secrets, identity, recipients: cluster.recipients, random });
+  const keeper = await openKeptSecrets({ secrets, identity, recipients: cluster.recipients, random });
   const changed = Object.entries(values).filter(([name, value]) => !keeper.has(name) || keeper.get(name) !== value);
   // The history lists them as replaced.
   markEntered(

@@ -9,7 +9,7 @@ import { accessSecrets, hasBoard, keepAccess } from '../../run/bmc/bmc-access.ts
 import { boardClient } from '../../run/bmc/bmc-clients.ts';
 import type { BoardAccess, HostWithBoard } from '../../run/bmc/bmc-access.ts';
 import type { RunInput } from '../../run/run.ts';
-import { openSecrets } from '../../store/secrets.ts';
+import { openKeptSecrets } from '../../store/secrets.ts';
 import { openStateDirectory } from '../../store/state-directory.ts';
 import { markEntered } from '../../store/state-history.ts';
 
@@ -51,7 +51,7 @@ export async function stateBmcFlow(input: RunInput, asking: Asking): Promise<rea
   if (unknown.length > 0) await asking.trust(unknown);
   const password = await asking.password();
   const state = openStateDirectory(input.stateRoot);
-  const secrets = await openSecrets({
+  const secrets = await openKeptSecrets({
     secrets: state.secrets,
     identity: state.identity,
     recipients: cluster.recipients,

@@ -43,22 +43,29 @@ async function fetchNewest(input: RunInput, keeper: Secrets, use: SpecUse): Prom
   const identity = identityText(stateLayout(input.stateRoot).identity);
   const { newest, copies } = await askControllers(input, identity);
   const synced = { use, known: new Set(copies.filter(({ whole }) => whole).map(idOf)) };
-  if (newest === undefined) return synced;
+  if (newest === undefined) {
+    if (use === 'applies') await keeper.encryptFor(input.cluster.recipients);
+    return synced;
+  }
   const { copy, content } = newest;
   if (content instanceof HastackError) {
     stopOrWarn(input, use, unreadableError(copy, await recipientOf(identity)));
+    if (use === 'applies') await keeper.encryptFor(input.cluster.recipients);
     return { ...synced, newest: { copy } };
   }
-  fetchFrom(input, keeper, { ...newest, content, use });
+  await fetchFrom(input, keeper, { ...newest, content, use });
   return { ...synced, newest: { copy, content } };
 }
 
-function fetchFrom(
+async function fetchFrom(
   input: RunInput,
   keeper: Secrets,
   { copy, content, use }: Pick<NewestState, 'copy'> & { readonly content: OpenCopy; readonly use: SpecUse },
-): void {
+): Promise<void> {
   const comparison = compare(input, { copy, content, mine: valuesOf(keeper) });
+  // Before newer secrets are stored: an outdated spec may list a recipient who has left.
+  const isCurrent = comparison.unseen.length === 0 || input.overwriteChanges === true;
+  await keeper.encryptFor(isCurrent ? input.cluster.recipients : content.recipients);
   for (const event of fetchEvents(comparison, keepFetched(input, keeper, comparison))) input.emit(event);
   const error = unseenError(input, comparison);
   if (error !== undefined) stopOrWarn(input, use, error);
