@@ -1,5 +1,5 @@
 // Turns `tls.backends` on and off on twins with the controllers ctl1 to ctl3, which begin without it. The steps run in order.
-//   HASTACK_DEPLOY=controllers-grow-cloud npm run real -- test/real/backend-tls.test.ts
+//   HASTACK_DEPLOY=backend-tls npm run real -- test/real/backend-tls.test.ts
 import { spawn } from 'node:child_process';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
