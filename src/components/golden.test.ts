@@ -145,6 +145,8 @@ describe.each(CASES)('rendered files of $name', ({ host, folder, cluster, wanted
   it('are the golden ones', async () => {
     for (const { component, desired } of files) {
       if (desired.type !== 'file' || desired.secret || !wanted(component, desired.path)) continue;
+      // Copies of oslo/tenant_limits.
+      if (/_limits\/\w+\.py$/.test(desired.path)) continue;
       await expect(desired.content).toMatchFileSnapshot(`./__golden__/${folder}${component}${desired.path}`);
     }
   });

@@ -196,6 +196,8 @@ export interface Cluster {
   readonly lab?: LabOptions;
   /** Addresses and networks of operators: they may reach the ports that are for members only. */
   readonly operators: readonly string[];
+  /** Addresses and networks that services may and may not fetch from for a tenant, beyond the defaults. */
+  readonly tenantUrls?: { readonly allow: readonly string[]; readonly deny: readonly string[] };
   /** Where twins differ from real servers; empty on real clusters. Printed in every report. */
   readonly twinProfile: readonly TwinDifference[];
 }

@@ -7,7 +7,7 @@ import { entriesOf, given, withoutUndefined } from './lookup.ts';
 import { filesOf } from './resolve-services.ts';
 import type { ClusterSpec } from './schema.ts';
 
-type Access = Pick<Cluster, 'ssh' | 'apt' | 'tls' | 'firewall' | 'operators' | 'dns' | 'ntp' | 'recipients' | 'lab'>;
+type Access = Pick<Cluster, 'ssh' | 'apt' | 'tls' | 'firewall' | 'operators' | 'tenantUrls' | 'dns' | 'ntp' | 'recipients' | 'lab'>;
 
 const NTP_SERVERS = [
   '0.debian.pool.ntp.org',
@@ -20,13 +20,12 @@ const NTP_SERVERS = [
 const EXPANDED_BY_SSH = /^(?:%d|\$\{)/;
 
 export function resolveAccess(spec: ClusterSpec, directory: string, defaults: Defaults): Access {
-  const { ssh, apt, tls, lab } = spec;
+  const { ssh, apt, tls, lab, tenantUrls } = spec;
   const beside = (path?: string): string | undefined => (path === undefined ? path : relativeTo(directory, path));
   const user = defaults.take(['ssh', 'user'], ssh?.user, {
     value: 'root',
     why: 'changes need root; with another user sudo is used',
   });
-  const certificate = tls?.public;
   return {
     ssh: {
       user,
@@ -45,8 +44,8 @@ export function resolveAccess(spec: ClusterSpec, directory: string, defaults: De
         value: false,
         why: 'the VIPs, database and messages are encrypted always',
       }),
-      ...given('publicCertificate', beside(certificate?.certificate)),
-      ...given('publicKey', beside(certificate?.key)),
+      ...given('publicCertificate', beside(tls?.public?.certificate)),
+      ...given('publicKey', beside(tls?.public?.key)),
       ...given(
         'acme',
         resolveAcme(spec, (path) => relativeTo(directory, path), defaults),
@@ -60,6 +59,7 @@ export function resolveAccess(spec: ClusterSpec, directory: string, defaults: De
       value: [],
       why: 'member-only ports are for members only',
     }),
+    ...given('tenantUrls', tenantUrls && { allow: tenantUrls.allow ?? [], deny: tenantUrls.deny ?? [] }),
     dns: defaults.take(['dns'], spec.dns, { value: [], why: 'the hosts keep the resolvers they have' }),
     ntp: defaults.take(['ntp'], spec.ntp, { value: NTP_SERVERS, why: "Debian's pool" }),
     recipients: defaults.take(['recipients'], spec.recipients, {

@@ -68,6 +68,21 @@ export const clusterSchema = z.strictObject({
     .optional()
     .describe('Addresses and networks of operators (drills, monitoring): the firewall lets them reach internal ports.')
     .meta({ title: 'a list of addresses or networks', examples: ['[10.10.1.250]'] }),
+  tenantUrls: z
+    .strictObject({
+      allow: z
+        .array(z.union([address, cidr]))
+        .optional()
+        .describe('Exceptions within the underlay networks and `deny`. Hosts, VIPs and BMCs stay closed.')
+        .meta({ title: 'a list of addresses or networks', examples: ['[10.10.1.80]'] }),
+      deny: z
+        .array(z.union([address, cidr]))
+        .optional()
+        .describe('Closed in addition to the underlay networks.')
+        .meta({ title: 'a list of addresses or networks', examples: ['[10.20.0.0/16]'] }),
+    })
+    .optional()
+    .describe("Where Heat's template URLs, Glance's imports and Aodh's webhooks may lead."),
   dns: z
     .array(address)
     .optional()

@@ -1,31 +1,23 @@
 // Aodh's notifier posts to URLs that tenants choose, from a control host, where the firewall trusts it. So it runs as a
 // user of its own, and an nftables table keeps that user off the cluster's networks but for RabbitMQ, DNS and the APIs.
-// The unit loads the table before every start: it does not run without it. Manual: nft(8), "meta skuid"
+// The unit loads the table before every start: it does not run without it. tenant_limits/aodh.py adds the
+// limits that a firewall cannot set. Manual: nft(8), "meta skuid"
+import limits from '#programs/oslo/tenant_limits/aodh.py';
 import { writeNftRuleset } from '../../formats/nft-ruleset.ts';
 import type { NftRule } from '../../formats/nft-ruleset.ts';
 import { managedHeader } from '../../formats/managed-header.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
-import { file } from '../../resources/file.ts';
+import { absent, file } from '../../resources/file.ts';
 import { runOnce } from '../../resources/run.ts';
 import { groupedUnit } from '../oslo/daemons.ts';
+import { allowedTargets, tenantLimits } from '../oslo/tenant-limits.ts';
+import type { Api } from '../oslo/tenant-limits.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { balancedVips } from '../shared/vips.ts';
 
 export const NOTIFIER = 'aodh-notifier';
 const RULES = '/etc/hastack/aodh-notifier.nft';
-const PROGRAM = '/usr/local/lib/hastack/aodh-notifier';
-
-const WITH_TIMEOUT = `#!/usr/bin/python3
-${managedHeader('#')}# Aodh sets no timeout: webhooks that never answer would use up its threads.
-import functools
-
-import requests
-from aodh.cmd import alarm
-
-requests.Session.post = functools.partialmethod(requests.Session.post, timeout=60)
-alarm.notifier()
-`;
 
 export function notifierResources(ctx: HostContext): readonly Resource[] {
   const { Unit = {}, Service = {} } = workerUnit();
@@ -37,7 +29,9 @@ export function notifierResources(ctx: HostContext): readonly Resource[] {
       script: `getent passwd ${NOTIFIER} || useradd --system --gid aodh --home-dir / --shell /usr/sbin/nologin ${NOTIFIER}`,
     }),
     file({ path: RULES, content: `${managedHeader('#')}${ruleset(ctx)}`, notifies }),
-    file({ path: PROGRAM, content: WITH_TIMEOUT, mode: '0755', notifies }),
+    // Earlier releases started it through this wrapper.
+    absent('/usr/local/lib/hastack/aodh-notifier'),
+    ...tenantLimits(ctx, { service: 'aodh', program: limits, uses: ['urls'], notifies, apis: signalledApis(ctx) }),
     ...groupedUnit(ctx, NOTIFIER, {
       // Debian's nftables.service empties all tables.
       Unit: { ...Unit, After: 'nftables.service' },
@@ -47,11 +41,18 @@ export function notifierResources(ctx: HostContext): readonly Resource[] {
         RuntimeDirectory: '',
         CacheDirectory: '',
         ExecStartPre: `+/usr/sbin/nft -f ${RULES}`,
-        ExecStart: ['', `${PROGRAM} --config-file=/etc/aodh/aodh.conf`],
+        ExecStart: ['', '/usr/bin/aodh-notifier --config-file=/etc/aodh/aodh.conf'],
         ...Service,
       },
     }),
   ];
+}
+
+function signalledApis(ctx: HostContext): readonly Api[] {
+  return ctx
+    .contributions('endpoint')
+    .filter(({ serviceType }) => ['identity', 'orchestration', 'cloudformation'].includes(serviceType ?? ''))
+    .flatMap((endpoint) => balancedVips(ctx, endpoint).map(({ address }) => ({ address, port: endpoint.port })));
 }
 
 function ruleset(ctx: HostContext): string {
@@ -59,10 +60,6 @@ function ruleset(ctx: HostContext): string {
   const brokers = ctx
     .contributions('broker')
     .flatMap(({ hosts, use, port }) => hosts.map((host) => ({ address: ctx.addressOf(host, use), port })));
-  const apis = ctx
-    .contributions('endpoint')
-    .filter(({ serviceType }) => ['identity', 'orchestration', 'cloudformation'].includes(serviceType ?? ''))
-    .flatMap((endpoint) => balancedVips(ctx, endpoint).map(({ address }) => ({ address, port: endpoint.port })));
   const closed = [
     ...networks.filter(({ zone }) => zone === 'underlay').flatMap(({ cidr }) => cidr ?? []),
     ...vips.map(({ address }) => address),
@@ -71,11 +68,12 @@ function ruleset(ctx: HostContext): string {
   ];
   const rules: readonly NftRule[] = [
     ...(['udp', 'tcp'] as const).map((protocol): NftRule => ({ match: { protocol, ports: [53] }, verdict: 'accept' })),
-    ...[...brokers, ...apis].map(({ address, port }): NftRule => ({
+    ...[...brokers, ...signalledApis(ctx)].map(({ address, port }): NftRule => ({
       match: { destination: [address], protocol: 'tcp', ports: [port] },
       verdict: 'accept',
     })),
     { match: { outputInterface: 'lo' }, counter: true, verdict: 'drop' },
+    ...allowedTargets(ctx.cluster).map((each): NftRule => ({ match: { destination: [each] }, verdict: 'accept' })),
     ...closed.map((each): NftRule => ({ match: { destination: [each] }, counter: true, verdict: 'drop' })),
   ];
   return writeNftRuleset({

@@ -2,6 +2,7 @@
 // on an NFS server do that; files on a host do it only when it is the only one, which `hastack check` looks after.
 // Runs as Debian runs it, by eventlet and not under uWSGI.
 // Manual: https://docs.openstack.org/glance/2025.1/admin/
+import limits from '#programs/oslo/tenant_limits/glance.py';
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import { managedHeader } from '../../formats/managed-header.ts';
 import { ANSWER_TIMEOUT } from '../../model/answer-timeout.ts';
@@ -33,6 +34,7 @@ import {
 import { resourceId } from '../shared/mirror-cib.ts';
 import { purgeTimer } from '../oslo/purge.ts';
 import { lockDirectory } from '../oslo/sections.ts';
+import { tenantLimits } from '../oslo/tenant-limits.ts';
 import { CEPH_PARTS } from '../../model/volume-store.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
 import { CONF, DATA, LOCATION_POLICY, NAME, PORT, backendName, glanceConf, storeOf } from './config.ts';
@@ -152,6 +154,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     ),
     ...(storeOf(ctx.cluster) === 'ceph' ? [locationPolicy()] : []),
     ...(storeOf(ctx.cluster) === 'swift' ? [swiftCredentials(ctx, NOTIFIES)] : []),
+    ...tenantLimits(ctx, { service: NAME, program: limits, uses: ['urls'], notifies: NOTIFIES }),
     configFile(ctx, {
       path: CONF,
       format: 'ini',

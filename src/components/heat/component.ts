@@ -1,6 +1,7 @@
 // Heat: stacks of resources as one. Two APIs behind the VIPs and an engine on every control host; engines take over each
 // other's stacks by locks in the database. Before the first stack: a domain for the users that stacks make.
 // Manual: https://docs.openstack.org/heat/2025.1/install/install-debian.html
+import limits from '#programs/oslo/tenant_limits/heat.py';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, ComponentStep, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -16,6 +17,7 @@ import { schema } from '../oslo/db-sync.ts';
 import { apiRule, workerRule } from '../oslo/failure.ts';
 import { purgeTimer } from '../oslo/purge.ts';
 import { CA_FILE, locks } from '../oslo/sections.ts';
+import { tenantLimits } from '../oslo/tenant-limits.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
 import { groupedUnit } from '../oslo/daemons.ts';
@@ -96,6 +98,7 @@ export default component({
 function hostResources(ctx: HostContext): readonly Resource[] {
   return [
     locks(NAME),
+    ...tenantLimits(ctx, { service: NAME, program: limits, uses: ['urls'], notifies: NOTIFIES }),
     configFile(ctx, {
       path: CONF,
       format: 'ini',
