@@ -49,7 +49,13 @@ export function aodhConf(ctx: HostContext): ConfigTree {
       // The newest sample may be almost one polling interval old.
       additional_ingestion_lag: 60,
     },
-    api: { paste_config: '/etc/aodh/api-paste.ini', gnocchi_external_project_owner: SERVICE_PROJECT },
+    api: {
+      paste_config: '/etc/aodh/api-paste.ini',
+      gnocchi_external_project_owner: SERVICE_PROJECT,
+      // With 15 s for a webhook, one project can occupy at most 30 of a notifier's 32 messages for an evaluation interval.
+      project_alarm_quota: 30,
+      alarm_max_actions: 4,
+    },
     // No [coordination]: evaluators claim each alarm by a conditional update, so a lost one holds up nothing.
     evaluator: { evaluation_interval: EVALUATION_INTERVAL },
     database: { ...databaseSection(ctx, NAME), alarm_history_time_to_live: days * 86_400 },

@@ -42,6 +42,8 @@ export function notifierResources(ctx: HostContext): readonly Resource[] {
         CacheDirectory: '',
         ExecStartPre: `+/usr/sbin/nft -f ${RULES}`,
         ExecStart: ['', '/usr/bin/aodh-notifier --config-file=/etc/aodh/aodh.conf'],
+        // Several times what its modules and 32 answers of 1 MiB take.
+        MemoryMax: '1G',
         ...Service,
       },
     }),
