@@ -14,6 +14,7 @@ export const PORTAL_REFUSALS = {
   'has-snapshots': 409,
   'no-viewer': 409,
   'too-many-guesses': 429,
+  'too-many-logins': 429,
   'too-many-screens': 429,
   'no-console': 502,
   unavailable: 503,

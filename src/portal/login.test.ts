@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { PORTAL_ROUTES } from '../model/portal.ts';
 import { GUESS_WINDOW_MS, MOST_GUESSES } from './guesses.ts';
+import { MOST_QUEUED_LOGINS } from './portal.ts';
 import { PASSWORD, TOKEN_MS } from './testing/fake-cloud.ts';
 import { CLIENT, refOf, twoPortals } from './testing/portals.ts';
 import type { PortalClient } from './testing/portals.ts';
@@ -60,6 +61,26 @@ describe('log-in', () => {
     for (let index = 0; index < MOST_GUESSES; index++) await attempt(p.a, 'anna', 'wrong', hers);
     expect(await attempt(p.b, 'anna', PASSWORD, hers)).toBe(429);
   });
+
+  it('bounds the log-ins that wait for one address, and lets a known browser pass them', async () => {
+    await using p = await twoPortals();
+    const hers = await p.a.logIn('anna');
+    let release = (): void => undefined;
+    const held = new Promise<void>((resolve) => (release = resolve));
+    p.cloud.onLogIn = async (user) => (user === 'anna' ? undefined : held);
+    const answered: number[] = [];
+    const flood = Array.from({ length: 2 + MOST_QUEUED_LOGINS + 3 }, async (_, index) =>
+      answered.push(await attempt(p.a, `nobody${index}`, 'wrong')),
+    );
+    await expect.poll(() => answered, { timeout: 30_000 }).toEqual([429, 429, 429]);
+    expect(await (await p.a.post(logIn, '', { user: 'ben', password: PASSWORD })).json()).toEqual({
+      error: 'too-many-logins',
+    });
+    expect(await attempt(p.a, 'anna', PASSWORD, hers)).toBe(200);
+    release();
+    await Promise.all(flood);
+    expect(await attempt(p.a, 'ben', PASSWORD)).toBe(200);
+  }, 60_000);
 
   it("does not count Keystone's failures as guesses, and keeps their text from the user", async () => {
     await using p = await twoPortals();

@@ -22,7 +22,11 @@ const ATTRIBUTES = 'Path=/; Secure; HttpOnly; SameSite=Strict';
 const DEVICE_SECONDS = 180 * 86_400;
 /** Keystone's limit for a user name. */
 const LONGEST_NAME = 255;
-const RESULTS: Readonly<Record<string, LogInResult>> = { 'wrong-password': 'wrong', 'too-many-guesses': 'limited' };
+const RESULTS: Readonly<Record<string, LogInResult>> = {
+  'wrong-password': 'wrong',
+  'too-many-guesses': 'limited',
+  'too-many-logins': 'limited',
+};
 
 interface Device {
   /** Exact, because two accounts can share an `accountKey`. */
@@ -59,7 +63,9 @@ export async function logIn(portal: Portal, request: IncomingMessage): Promise<A
   };
   try {
     const key = device?.id ?? accountKey(domain, user);
-    const login = await attempt(portal, { key, credentials, request });
+    // Not by device: an account can get any number of those.
+    const share = device?.account ?? clientAddress(request);
+    const login = await attempt(portal, { key, share, credentials, request });
     record('ok');
     const cookies = cookiesFor(portal, login, device ?? { account, id: login.user.session });
     return json(200, sessionDocument(portal, login), { 'set-cookie': cookies });
@@ -105,11 +111,12 @@ function isText(value: unknown): value is string {
 
 interface Attempt {
   readonly key: string;
+  readonly share: string;
   readonly credentials: Credentials;
   readonly request: IncomingMessage;
 }
 
-async function attempt(portal: Portal, { key, credentials, request }: Attempt): Promise<Login> {
+async function attempt(portal: Portal, { key, share, credentials, request }: Attempt): Promise<Login> {
   const withdraw = portal.guesses.begin(key);
   try {
     if ((await guessesEverywhere(portal, key)) > MOST_GUESSES) throw new Refusal('too-many-guesses');
@@ -117,7 +124,7 @@ async function attempt(portal: Portal, { key, credentials, request }: Attempt): 
       if (request.socket.destroyed) throw new Error('the client gave up while other passwords were checked');
       return checkPassword(portal, credentials);
     };
-    const login = await portal.addressShares(clientAddress(request), async () => portal.passwordChecks(check));
+    const login = await portal.loginShares(share, async () => portal.passwordChecks(check));
     withdraw();
     return login;
   } catch (error) {

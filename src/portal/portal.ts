@@ -16,6 +16,9 @@ import type { Sealer } from './seal.ts';
 import { shares } from './shares.ts';
 import type { Shares } from './shares.ts';
 
+/** A class of 200 behind one address fits. At 0.1 s for a check, the last one waits 10 s. */
+export const MOST_QUEUED_LOGINS = 200;
+
 export interface World {
   readonly clock: Clock;
   readonly random: RandomBytes;
@@ -53,8 +56,8 @@ export interface Portal extends World {
   readonly gate: ConsoleGate;
   /** Password checks are slow, and must leave Keystone's threads to the cloud. */
   readonly passwordChecks: Limiter;
-  /** By client address: its part of `passwordChecks`. */
-  readonly addressShares: Shares;
+  /** By client address, or by account for a browser that it has used before: its part of `passwordChecks`. */
+  readonly loginShares: Shares;
   /** By user: calls to the cloud. */
   readonly userShares: Shares;
   /** By session and project. */
@@ -76,7 +79,7 @@ export function portalOf(settings: PortalSettings, world: World): Portal {
     guesses: new Guesses(clock),
     gate: new ConsoleGate(clock, settings.computeHosts),
     passwordChecks: limiter(4),
-    addressShares: shares(2),
+    loginShares: shares(2, { length: MOST_QUEUED_LOGINS, refusal: 'too-many-logins' }),
     userShares: shares(4),
     projectTokens: new Expiring(clock),
     ended: new Expiring(clock),

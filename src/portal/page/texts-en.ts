@@ -98,6 +98,7 @@ export const EN = {
     'has-snapshots': 'A reset would destroy the snapshots of this desktop. Have them deleted first.',
     'no-viewer': 'This desktop cannot use an installed viewer yet. Shut it down and start it again.',
     'too-many-guesses': 'Too many wrong passwords for this account. Try again in 15 minutes.',
+    'too-many-logins': 'Too many log-ins from your network are waiting. Try again in a moment.',
     'too-many-screens': 'You have too many screens open. Close some of them.',
     'no-console': 'The screen cannot be reached. Try again in a moment.',
     unavailable: 'The cloud does not answer. Try again in a moment.',

@@ -58,6 +58,7 @@ export async function fakeCloud(clock: Clock) {
     snapshots: [] as { volume_id: string }[],
     passwordChecks: 0,
     isDown: false,
+    onLogIn: async (_user: string | undefined): Promise<void> => undefined,
     onConsole: async (_token: string, _server: FakeServer, _protocol: string): Promise<void> => undefined,
     close: () => server.close().closeAllConnections(),
   };
@@ -82,7 +83,10 @@ export async function fakeCloud(clock: Clock) {
     const { pathname, searchParams } = new URL(request.url ?? '', cloud.url);
     const body = JSON.parse((await text(request)) || '{}') as { auth: Auth; remote_console: { protocol: string } };
     if (cloud.isDown) return [503, { message: 'no server at 10.9.9.9' }];
-    if (request.method === 'POST' && pathname === '/auth/tokens') return issue(body.auth);
+    if (request.method === 'POST' && pathname === '/auth/tokens') {
+      await cloud.onLogIn(body.auth.identity.password?.user.name);
+      return issue(body.auth);
+    }
     const caller = cloud.tokens.get(String(request.headers['x-auth-token']));
     if (caller === undefined) return [401];
     if (pathname === '/auth/tokens')
