@@ -138,6 +138,7 @@ describe('init', () => {
     ['--mail-server mail:25', 'it needs --mail'],
     ['--backups https://u:pw@nas/backups', '--backups: that is not a restic repository'],
     ['--backups rest:https://u:pw@vault.example.org/a', '--backups: the address holds a login'],
+    ['--operators laptop', 'is not a list of addresses or networks'],
     ['--project nova', 'nova is reserved'],
     ['--project service', 'service is reserved'],
     ['--preset ceph --servers 3', '--servers has no effect with --preset'],
@@ -152,6 +153,14 @@ describe('init', () => {
     expect(three.err).not.toMatch(/Instance HA is off|are not evacuated/);
     const four = await hastack('init', '--servers', '4', '--watchdog', 'yes', '-o', '-');
     expect(four.err).toContain('Instances of srv4 are not evacuated');
+  });
+
+  it('limits SSH to the operators that it is given', async () => {
+    const { out } = await hastack('init', '--operators', '10.10.1.250,10.20.0.0/24', '-o', '-');
+    expect(requireCluster(checkSpec(out, 'cluster.yaml'))).toMatchObject({
+      operators: ['10.10.1.250', '10.20.0.0/24'],
+      ssh: { from: 'operators' },
+    });
   });
 
   it('protects three servers that have one NIC and no BMC', async () => {

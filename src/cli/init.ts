@@ -186,7 +186,10 @@ async function seenFrom(call: Call<InitFlags>) {
 /** In place of the example that every spec has. */
 function withUser(text: string, user: string | undefined): string {
   if (user === undefined || user === 'root') return text;
-  return text.replace(/^# ssh: \{ user: debian \}.*$/m, () => `ssh: { user: ${user} }`);
+  return text.replace(
+    /^(?:# ssh: \{ user: debian|ssh: \{( from: operators)) \}.*$/m,
+    (_line, from?: string) => `ssh: { user: ${user}${from === undefined ? '' : `,${from}`} }`,
+  );
 }
 
 async function presetSpec(preset: string, { flags }: Call<InitFlags>, asks: boolean): Promise<Written> {

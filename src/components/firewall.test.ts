@@ -40,6 +40,21 @@ describe('firewall', () => {
     expect(firstDrop).toBeGreaterThan(ssh);
   });
 
+  it('limits ssh to members on request, before any rule that would admit it', () => {
+    const ssh = { ...sampleCluster().ssh, port: 2222, from: 'operators' } as const;
+    const lines = rulesetOf({ ssh, operators: ['10.10.1.250'] }).split('\n');
+    expect(
+      lines
+        .filter((line) => /dport (\{ )?22/.test(line))
+        .map((line) => line.trim())
+        .slice(0, 3),
+    ).toEqual([
+      'ip saddr @members4 tcp dport { 22, 2222 } accept',
+      'ip6 saddr @members6 tcp dport { 22, 2222 } accept',
+      'tcp dport { 22, 2222 } counter drop',
+    ]);
+  });
+
   it('drops what non-members send to its addresses through interfaces that the spec does not name', () => {
     const rest = ruleset.slice(ruleset.lastIndexOf('iifname'));
     for (const address of [...Object.values(sampleCluster().hosts[0]?.addresses ?? {}), '10.10.10.10'])

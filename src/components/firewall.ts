@@ -1,6 +1,7 @@
 // Decision 11: our own nftables table from the components' ports. Ports for members are open to the cluster's
 // hosts, VIPs and operators only; ports for anyone are open on their network. Everything else that arrives on the
-// cluster's networks is dropped, and so is what non-members send to its addresses through any other interface; SSH never.
+// cluster's networks is dropped, and so is what non-members send to its addresses through any other interface.
+// SSH is open to anyone, unless `ssh.from` limits it to members.
 // Provider bridges are for instances: there the host answers nothing, not even SSH.
 // Loaded with a rollback that a new SSH connection must confirm.
 // Manual: nft(8).
@@ -84,7 +85,7 @@ function ruleset(ctx: HostContext): string {
           { match: { protocol: 'icmp' }, verdict: 'accept' },
           { match: { protocol: 'icmpv6' }, verdict: 'accept' },
           ...edgeRules(ctx),
-          { match: { protocol: 'tcp', ports: [ctx.cluster.ssh.port] }, verdict: 'accept' },
+          ...sshRules(ctx),
           ...portRules(ctx),
           ...vipRules(ctx),
           ...challengeRules(ctx),
@@ -152,6 +153,13 @@ function edgeRules(ctx: HostContext): readonly NftRule[] {
         { match: { destination: [address] }, counter: true, verdict: 'drop' },
       ]),
   );
+}
+
+/** On every interface. `ssh.port` may be a port that a gateway forwards to sshd's own. */
+function sshRules({ cluster: { ssh } }: HostContext): readonly NftRule[] {
+  if (ssh.from !== 'operators') return [{ match: { protocol: 'tcp', ports: [ssh.port] }, verdict: 'accept' }];
+  const match: NftMatch = { protocol: 'tcp', ports: [...new Set([22, ssh.port])] };
+  return [...fromMembers(match), { match, counter: true, verdict: 'drop' }];
 }
 
 function portRules(ctx: HostContext): readonly NftRule[] {

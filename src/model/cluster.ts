@@ -128,6 +128,8 @@ export interface SshOptions {
   readonly configFile?: string;
   readonly jump?: string;
   readonly identityFile?: string;
+  /** Absent: anywhere. */
+  readonly from?: 'anywhere' | 'operators';
 }
 
 export interface AptOptions {

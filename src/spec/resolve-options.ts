@@ -7,7 +7,10 @@ import { entriesOf, given, withoutUndefined } from './lookup.ts';
 import { filesOf } from './resolve-services.ts';
 import type { ClusterSpec } from './schema.ts';
 
-type Access = Pick<Cluster, 'ssh' | 'apt' | 'tls' | 'firewall' | 'operators' | 'tenantUrls' | 'dns' | 'ntp' | 'recipients' | 'lab'>;
+type Access = Pick<
+  Cluster,
+  'ssh' | 'apt' | 'tls' | 'firewall' | 'operators' | 'tenantUrls' | 'dns' | 'ntp' | 'recipients' | 'lab'
+>;
 
 const NTP_SERVERS = [
   '0.debian.pool.ntp.org',
@@ -22,22 +25,8 @@ const EXPANDED_BY_SSH = /^(?:%d|\$\{)/;
 export function resolveAccess(spec: ClusterSpec, directory: string, defaults: Defaults): Access {
   const { ssh, apt, tls, lab, tenantUrls } = spec;
   const beside = (path?: string): string | undefined => (path === undefined ? path : relativeTo(directory, path));
-  const user = defaults.take(['ssh', 'user'], ssh?.user, {
-    value: 'root',
-    why: 'changes need root; with another user sudo is used',
-  });
   return {
-    ssh: {
-      user,
-      port: defaults.take(['ssh', 'port'], ssh?.port, { value: 22, why: 'the port of ssh' }),
-      sudo: defaults.take(['ssh', 'sudo'], ssh?.sudo, {
-        value: user !== 'root',
-        why: 'needed unless the user is root',
-      }),
-      ...given('configFile', beside(ssh?.config)),
-      ...given('jump', ssh?.jump),
-      ...given('identityFile', EXPANDED_BY_SSH.test(ssh?.identity ?? '') ? ssh?.identity : beside(ssh?.identity)),
-    },
+    ssh: resolveSsh(ssh, beside, defaults),
     apt: { ...withoutUndefined(apt ?? {}), ...given('key', beside(apt?.key)) },
     tls: {
       backends: defaults.take(['tls', 'backends'], tls?.backends, {
@@ -67,6 +56,29 @@ export function resolveAccess(spec: ClusterSpec, directory: string, defaults: De
       why: 'secrets can be read by the operator who made them only',
     }),
     lab: resolveLab(lab),
+  };
+}
+
+function resolveSsh(
+  ssh: ClusterSpec['ssh'],
+  beside: (path?: string) => string | undefined,
+  defaults: Defaults,
+): Access['ssh'] {
+  const user = defaults.take(['ssh', 'user'], ssh?.user, {
+    value: 'root',
+    why: 'changes need root; with another user sudo is used',
+  });
+  return {
+    user,
+    port: defaults.take(['ssh', 'port'], ssh?.port, { value: 22, why: 'the port of ssh' }),
+    sudo: defaults.take(['ssh', 'sudo'], ssh?.sudo, {
+      value: user !== 'root',
+      why: 'needed unless the user is root',
+    }),
+    ...given('configFile', beside(ssh?.config)),
+    ...given('jump', ssh?.jump),
+    ...given('from', ssh?.from),
+    ...given('identityFile', EXPANDED_BY_SSH.test(ssh?.identity ?? '') ? ssh?.identity : beside(ssh?.identity)),
   };
 }
 

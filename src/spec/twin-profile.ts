@@ -245,7 +245,7 @@ function withOption(files: FileOverrides, { file, section, option, value }: SetO
 
 function layAccess(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
   const key = 'the lab makes a key of its own and the twins are on this machine';
-  const { user, port, sudo, configFile, jump, identityFile } = cluster.ssh;
+  const { user, port, sudo, configFile, jump, identityFile, from } = cluster.ssh;
   const proxy = settings.aptProxy ?? cluster.apt.proxy;
   const changes = [
     changed('ssh.user', { real: user, twin: 'root' }, key),
@@ -272,7 +272,7 @@ function layAccess(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
   ];
   const next: Cluster = {
     ...cluster,
-    ssh: { user: 'root', port: 22, sudo: false },
+    ssh: { user: 'root', port: 22, sudo: false, ...(from && { from }) },
     apt: { ...cluster.apt, ...(proxy === undefined ? {} : { proxy }) },
     operators: settings.operators ?? cluster.operators,
     dns: [],

@@ -140,6 +140,7 @@ describe('the program', () => {
       ['SMTP user', ''],
       ['for backups', 'nas:/backups'],
       ['is not a restic repository', '\u0015/srv/backups'],
+      ['Limit SSH', ''],
       ['first project', ''],
       ['short name', 'attic'],
     ]);
@@ -177,6 +178,7 @@ describe('the program', () => {
       ['203.0.113.1 is in it, the address of the router', '\u0015203.0.113.50-99'],
       ['mail address for alerts', ''],
       ['for backups', ''],
+      ['Limit SSH', ''],
       ['first project', ''],
       ['short name', ''],
     ]);
@@ -203,6 +205,7 @@ describe('the program', () => {
       ['The internal VIP', ''],
       ['One more free address', ''],
       ['for backups', ''],
+      ['Limit SSH', ''],
     ]);
     expect(said).toMatch(/wrote pair\.yaml \(2 servers as a DRBD pair[^]*hastack state bmc pair\.yaml/);
   }, 60_000);

@@ -13,7 +13,7 @@ export default specRule({
   severity: 'warning',
   impact: UNREAD,
   source: 'hastack check --explain shows what applies',
-  reads: ['networks', 'uses', 'vips', 'hosts', 'services', 'preset', 'apt', 'firewall', 'operators'],
+  reads: ['networks', 'uses', 'vips', 'hosts', 'services', 'preset', 'apt', 'firewall', 'operators', 'ssh'],
   check: (input) =>
     unreadKeys(input.spec, [
       ...storeOptions(input),
@@ -109,6 +109,12 @@ function accessOptions({ cluster }: RuleInput): readonly Unread[] {
       because: 'without apt.mirror the hosts keep their package sources',
       fix: 'Add mirror',
     })),
+    {
+      path: ['ssh', 'from'],
+      when: cluster.firewall === 'none' && cluster.ssh.from === 'operators',
+      because: 'hastack manages no firewall (firewall: none)',
+      fix: 'Let hastack manage it',
+    },
     {
       path: ['operators'],
       when: cluster.firewall === 'none' && cluster.operators.length > 0,

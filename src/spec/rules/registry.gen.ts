@@ -60,6 +60,7 @@ import serviceWithoutHosts from './service-without-hosts.ts';
 import shareOutsideNetwork from './share-outside-network.ts';
 import sharedInterface from './shared-interface.ts';
 import singleFailureDomain from './single-failure-domain.ts';
+import sshWithoutOperators from './ssh-without-operators.ts';
 import standbyWithoutMirror from './standby-without-mirror.ts';
 import swiftStorage from './swift-storage.ts';
 import twoDatabases from './two-databases.ts';
@@ -137,6 +138,7 @@ export const SPEC_RULES = [
   shareOutsideNetwork,
   sharedInterface,
   singleFailureDomain,
+  sshWithoutOperators,
   standbyWithoutMirror,
   swiftStorage,
   twoDatabases,
@@ -215,6 +217,7 @@ export type SpecRuleFile =
   | 'share-outside-network'
   | 'shared-interface'
   | 'single-failure-domain'
+  | 'ssh-without-operators'
   | 'standby-without-mirror'
   | 'swift-storage'
   | 'two-databases'

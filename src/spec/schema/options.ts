@@ -109,6 +109,10 @@ export const ssh = z
       .describe('Jump host, as for `ssh -J`.')
       .meta({ title: 'a jump host', examples: ['admin@gate.example.org'] }),
     identity: value.path.optional().describe('Private key file.'),
+    from: z
+      .enum(['anywhere', 'operators'])
+      .optional()
+      .describe('operators: the firewall admits SSH only from `operators` and the hosts. Default: anywhere.'),
   })
   .describe('How hosts are reached. Your ssh_config applies.');
 

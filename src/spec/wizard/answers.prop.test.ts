@@ -62,6 +62,7 @@ const typed: Readonly<Record<Key, fc.Arbitrary<string>>> = {
   mailUser: text,
   mailTls: fc.constantFrom('yes', 'no', 'maybe'),
   backups: text.map((path) => `/${path}`),
+  operators: fc.constantFrom('10.10.1.250', '10.20.0.0/24, 2001:db8::/64', 'fd00::', '10.20.0.1/24', 'me'),
   project: word,
   cluster: word,
 };

@@ -38,6 +38,7 @@ export const QUESTIONS: Readonly<Record<Key, Question>> = {
   mailUser: protection.mailUser,
   mailTls: protection.mailTls,
   backups: protection.backups,
+  operators: protection.operators,
   project: servers.project,
   cluster: servers.cluster,
 };

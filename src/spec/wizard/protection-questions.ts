@@ -1,7 +1,8 @@
-// Questions about fencing, alerts and backups. BMC and mail addresses have no example defaults: a forgotten example
+// Questions about fencing, alerts, backups and SSH. BMC and mail addresses have no example defaults: a forgotten example
 // would send passwords and alerts to somebody else's machine.
 import { plural } from '../../lib/text.ts';
 import { holdsLogin, repository } from '../schema/backups.ts';
+import { address as ipAddress, cidr } from '../schema/values.ts';
 import { mailAddress, mailServer as smtpServer } from '../services/monitoring.ts';
 import { addressText, addressesIn, isThere, ownerOf, quoted } from './addresses.ts';
 import { ENOUGH } from './layouts.ts';
@@ -150,6 +151,22 @@ export const backups: Question = {
     return {
       wrong: 'that is not a restic repository',
       write: `write ${repository.meta()?.title}; or none`,
+    };
+  },
+};
+
+export const operators: Question = {
+  asks: "Limit SSH to the operators' addresses or networks?",
+  help: 'Include this machine, as the servers see it. They can reach all internal ports too. Separate several with commas. Or none.',
+  usual: () => NONE,
+  take: (answer) => {
+    if (isNone(answer)) return { value: NONE };
+    const list = namesIn(answer);
+    if (list.length > 0 && list.every((each) => ipAddress.safeParse(each).success || cidr.safeParse(each).success))
+      return { value: list.join(', ') };
+    return {
+      wrong: `${quoted(answer)} is not a list of addresses or networks`,
+      write: 'write it like 10.10.1.250, 10.20.0.0/24; or none',
     };
   },
 };

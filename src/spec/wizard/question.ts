@@ -40,6 +40,7 @@ export const FLAGS = {
   mailUser: { placeholder: 'NAME|none', brief: 'SMTP user, whose password you put in mail.password' },
   mailTls: { placeholder: 'yes|no', brief: 'no: the SMTP relay has no STARTTLS' },
   backups: { placeholder: 'REPOSITORY|none', brief: 'restic repository outside the cluster; enables daily backups' },
+  operators: { placeholder: 'ADDRESSES|none', brief: 'Addresses and networks of operators; limits SSH to them' },
   project: { placeholder: 'NAME|none', brief: 'First project and its user; demo unless given' },
   cluster: { placeholder: 'NAME', brief: 'Name of the cluster' },
 } as const;

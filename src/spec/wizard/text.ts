@@ -26,7 +26,7 @@ export function cloudText(given: Given): string {
     servicesText(given),
     ...backupText(given),
     starterCloud(given),
-    LAST,
+    last(given),
   );
 }
 
@@ -126,9 +126,18 @@ function targets(given: Given): readonly string[] {
   return countOf(given) < ENOUGH ? [] : [availability('keepalived', 'host')];
 }
 
-const LAST = `# age public keys (from age-keygen) of other operators who may decrypt the secrets and the state.
+function last({ operators }: Given): string {
+  const ssh = isThere(operators)
+    ? `# They can reach SSH and all internal ports: docs/guide/security.md
+operators: [${namesIn(operators)
+        .map((each) => `'${each}'`)
+        .join(', ')}]
+ssh: { from: operators }          # with another user than root, add: user: debian`
+    : '# ssh: { user: debian }             # default: root; any other user needs passwordless sudo';
+  return `# age public keys (from age-keygen) of other operators who may decrypt the secrets and the state.
 # recipients: [age1...]
 
-# ssh: { user: debian }             # default: root; any other user needs passwordless sudo
+${ssh}
 # ntp: [ntp.example.org]            # time servers
 # dns: [10.10.1.1]                  # DNS resolvers of the hosts`;
+}

@@ -75,6 +75,14 @@ const SERVICES: readonly RuleCase[] = [
     ],
   },
   {
+    rule: 'ssh-without-operators',
+    why: 'nobody could log in',
+    edits: [['', 'ssh: { from: operators }\n']],
+    line: 'ssh:',
+    says: /lists none/,
+    follow: [['', 'operators: [10.10.1.250]\n']],
+  },
+  {
     rule: 'invalid-recipient',
     why: 'one letter wrong',
     edits: [['aterm]', 'atern]']],

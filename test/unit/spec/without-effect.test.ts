@@ -77,6 +77,7 @@ it.each([
     'apt: { securityMirror: "http://a.example/s" }',
     'apt: { securityMirror: "http://a.example/s", mirror: "http://a.example/d" }',
   ],
+  ['ssh.from', 'ssh: { from: operators }, firewall: none', 'ssh: { from: operators }, operators: [10.1.0.250]'],
   ['operators', 'operators: [10.1.0.250], firewall: none', 'operators: [10.1.0.250]'],
   [
     'images.a.checksum',
