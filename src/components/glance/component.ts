@@ -154,7 +154,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     ),
     ...(storeOf(ctx.cluster) === 'ceph' ? [locationPolicy()] : []),
     ...(storeOf(ctx.cluster) === 'swift' ? [swiftCredentials(ctx, NOTIFIES)] : []),
-    ...tenantLimits(ctx, { service: NAME, program: limits, uses: ['urls'], notifies: NOTIFIES }),
+    ...tenantLimits(ctx, { service: NAME, program: limits, uses: ['space', 'urls'], notifies: NOTIFIES }),
     configFile(ctx, {
       path: CONF,
       format: 'ini',

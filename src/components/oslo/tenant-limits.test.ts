@@ -9,7 +9,7 @@ function outcomeOf(script: string, ...words: readonly string[]): unknown {
   const directory = mkdtempSync(join(tmpdir(), 'limits-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   writeFileSync(join(directory, 'hastack_python_fixes.py'), 'FIXES = {}\n');
-  const env = { PYTHONPATH: `${import.meta.dirname}:${directory}`, TMPDIR: directory };
+  const env = { PATH: process.env['PATH'], PYTHONPATH: `${import.meta.dirname}:${directory}`, TMPDIR: directory };
   const argv = ['-B', join(import.meta.dirname, 'testing', script), ...words];
   return JSON.parse(execFileSync('/usr/bin/python3', argv, { env, encoding: 'utf8' }));
 }
@@ -32,3 +32,16 @@ it.each(['native', 'green'])(
   },
   120_000,
 );
+
+it('leaves a tenth of the disk free, counting the claims of other processes', () => {
+  const [fits, refused] = [
+    [true, true],
+    [false, false],
+  ];
+  expect(outcomeOf('use_space.py')).toEqual({
+    alone: [fits, refused],
+    'beside another process': [fits, refused],
+    'after its death': fits,
+    converted: [8, 1024],
+  });
+}, 120_000);

@@ -1,6 +1,7 @@
 // Installs the limits on tenants that services have no option for: tenant_limits/. Each service gets its own copy of the
 // package, so that it restarts only for its own changes and can run on any host.
 import init from '#programs/oslo/tenant_limits/__init__.py';
+import space from '#programs/oslo/tenant_limits/space.py';
 import urls from '#programs/oslo/tenant_limits/urls.py';
 import { outermost, parseAddress } from '../../lib/cidr.ts';
 import { amphoraNetwork, hasAmphorae } from '../../model/amphora.ts';
@@ -11,7 +12,7 @@ import { file } from '../../resources/file.ts';
 import { balancedVips, portsAtVip } from '../shared/vips.ts';
 
 const SITE = '/usr/lib/python3/dist-packages';
-const SHARED = { urls };
+const SHARED = { space, urls };
 
 export interface Api {
   readonly address: string;
@@ -31,10 +32,16 @@ export interface TenantLimits {
 export function tenantLimits(ctx: HostContext, limits: TenantLimits): readonly Resource[] {
   const { service, program, uses, notifies, apis = [] } = limits;
   const name = `hastack_${service}_limits`;
-  const modules = { __init__: init, ...Object.fromEntries(uses.map((each) => [each, SHARED[each]])), [service]: program };
+  const modules = {
+    __init__: init,
+    ...Object.fromEntries(uses.map((each) => [each, SHARED[each]])),
+    [service]: program,
+  };
   return [
     ...(uses.includes('urls') ? [file({ path: `${SITE}/${name}/addresses.json`, content: addresses(ctx, apis) })] : []),
-    ...Object.entries(modules).map(([each, content]) => file({ path: `${SITE}/${name}/${each}.py`, content, notifies })),
+    ...Object.entries(modules).map(([each, content]) =>
+      file({ path: `${SITE}/${name}/${each}.py`, content, notifies }),
+    ),
     // Last: from here on every Python process imports the package.
     file({ path: `${SITE}/${name}.pth`, content: `import ${name}.${service}\n`, notifies }),
   ];
@@ -52,7 +59,9 @@ export function allowedTargets({ networks, tenantUrls }: Cluster): readonly stri
 function addresses(ctx: HostContext, apis: readonly Api[]): string {
   const { cluster } = ctx;
   const machines = [
-    ...cluster.hosts.flatMap((host) => [Object.values(host.addresses), host.sshAddress, host.bmc?.address ?? []].flat()),
+    ...cluster.hosts.flatMap((host) =>
+      [Object.values(host.addresses), host.sshAddress, host.bmc?.address ?? []].flat(),
+    ),
     ...cluster.vips.map(({ address }) => address),
   ];
   const lists = {

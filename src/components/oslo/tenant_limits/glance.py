@@ -1,4 +1,6 @@
-"""Limits on Glance's imports. Written by hastack; local changes are overwritten."""
+"""Limits on Glance's downloads and use of the disk. Written by hastack; local changes are overwritten."""
+import os
+import types
 from collections.abc import Iterator
 from typing import Any
 
@@ -44,3 +46,66 @@ def limit_downloads(module: Any) -> None:
         return open_uri(uri) if uri.startswith("file://") else Download(open_uri, uri)
 
     module.get_image_data_iter = limited_open
+
+
+@on_import("glance.async_.flows._internal_plugins.web_download")
+def explain_downloads(module: Any) -> None:
+    """The task shows the text of an UploadException, and "Internal Error" for any other."""
+    execute = module._WebDownload.execute
+
+    def explained_execute(task: Any) -> Any:
+        from glance_store import StorageFull
+
+        from . import urls
+
+        try:
+            return execute(task)
+        except (urls.Refused, StorageFull) as error:
+            raise module.exception.UploadException(str(error)) from error
+
+    module._WebDownload.execute = explained_execute
+
+
+@on_import("glance_store._drivers.filesystem")
+def limit_files(module: Any) -> None:
+    """Staging, and the file store. Glance answers ENOSPC with 413 and removes the partial file."""
+    add = module.Store.add
+
+    def checked_chunks(data: Any, directory: str) -> Iterator[bytes]:
+        from . import space
+
+        for chunk in module.utils.chunkreadable(data, CHUNK):
+            space.require(directory, len(chunk))
+            yield chunk
+
+    def limited_add(store: Any, image_id: str, data: Any, *args: object, **kwargs: object) -> Any:
+        directory = store._find_best_datadir(0)
+        # The NFS export, or a disk for images alone.
+        if os.path.basename(directory) == "images" and os.path.ismount(directory):
+            return add(store, image_id, data, *args, **kwargs)
+        return add(store, image_id, checked_chunks(data, directory), *args, **kwargs)
+
+    module.Store.add = limited_add
+
+
+@on_import("glance.async_.flows.plugins.image_conversion")
+def limit_conversions(module: Any) -> None:
+    """At the command itself, which runs only after Glance's safety checks of the file."""
+    utils = module.putils
+
+    def trycmd(*words: str, **kwargs: object) -> Any:
+        from glance.common.exception import UploadException
+
+        from . import space
+
+        if words[1] != "convert":
+            return utils.trycmd(*words, **kwargs)
+        *_, source, target = words
+        size = space.converted_size(utils.execute, source, words[words.index("-f") + 1])
+        try:
+            with space.claim(os.path.dirname(target), size):
+                return utils.trycmd(*words, **kwargs)
+        except space.NoSpace as error:
+            raise UploadException(error.strerror) from error
+
+    module.putils = types.SimpleNamespace(**{**vars(utils), "trycmd": trycmd})
