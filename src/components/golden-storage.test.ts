@@ -24,7 +24,10 @@ const files = ['ctl1', 'sto1'].flatMap((host) =>
 describe('rendered files of storage', () => {
   it.each(
     files.flatMap(({ host, desired }) =>
-      desired.type === 'file' && !desired.secret ? [{ host, path: desired.path, content: desired.content }] : [],
+      // Without the copies of oslo/tenant_limits.
+      desired.type === 'file' && !desired.secret && !/_limits\/\w+\.py$/.test(desired.path)
+        ? [{ host, path: desired.path, content: desired.content }]
+        : [],
     ),
   )('$host $path', async ({ host, path, content }) => {
     await expect(content).toMatchFileSnapshot(`./__golden__/storage/${host}${path}`);

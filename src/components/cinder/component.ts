@@ -4,6 +4,7 @@
 // Manual: https://docs.openstack.org/cinder/2025.1/, contributor/high_availability.html
 import compareVolumes from '#programs/cinder/compare_volumes.py';
 import listVolumes from '#programs/cinder/list_volumes.py';
+import limits from '#programs/oslo/tenant_limits/cinder.py';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
@@ -17,6 +18,7 @@ import { beforeClients, mirroredUnit, runsWithMirror } from '../shared/mirror.ts
 import { VOLUME_RECORDS, comparisonHealth, comparisonTimer } from '../shared/record-checks.ts';
 import { purgeTimer } from '../oslo/purge.ts';
 import { locks } from '../oslo/sections.ts';
+import { tenantLimits } from '../oslo/tenant-limits.ts';
 import { VOLUME_KEY_SECRET, volumeStore } from '../../model/volume-store.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { wsgiProgram } from '../oslo/wsgi-program.ts';
@@ -166,6 +168,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       secrets: account.secrets.map(({ name }) => ctx.secret(name)),
       notifies: ALL_UNITS,
     }),
+    ...tenantLimits(ctx, { service: NAME, program: limits, uses: ['space'], notifies: [`unit:${VOLUME_SERVICE}`] }),
     wsgiIni(ctx, api),
     wsgiProgram(PROGRAM, `unit:${API}`),
     locks(NAME),

@@ -5,7 +5,7 @@
 import type { ConfigTree, OptionTable } from '../../formats/config-tree.ts';
 import { cephUser, poolName } from '../../model/ceph.ts';
 import type { HostContext } from '../../model/component.ts';
-import { DESKTOPS, hasSpice } from '../../model/desktop-edge.ts';
+import { hasSpice } from '../../model/desktop-edge.ts';
 import { hasDefaultInstancesPath } from '../../model/instance-disks.ts';
 import { cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { cinderSection, clientSection, endpointSection, serviceUserSection } from '../oslo/identity.ts';
@@ -40,8 +40,8 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
       resume_guests_state_on_host_boot: true,
       // 3 s each. Cinder downloads and converts an image that it cannot clone: the default of 3 minutes fails large ones.
       block_device_allocate_retries: 600,
-      // Resetting a desktop re-images its volume. Nova waits 20 s per GiB of the compressed image, then sets ERROR.
-      ...(DESKTOPS in ctx.cluster.services ? { reimage_timeout_per_gb: 300 } : {}),
+      // A rebuild waits its turn in Cinder (tenant_limits/cinder.py). Enough for 30 at Nova's default of 20 s per GiB.
+      reimage_timeout_per_gb: 600,
       ...usageAudit(ctx),
     },
     cache: cacheSection(ctx),
