@@ -1,6 +1,7 @@
 // Horizon: the dashboard, under uWSGI on every control host, behind the public VIP on 443. Debian's package gives the
 // program and its static files; Apache is not needed and not installed.
 // Manual: https://docs.openstack.org/horizon/2025.1/admin/
+import limits from '#programs/oslo/tenant_limits/horizon.py';
 import type { ConfigTree } from '../../formats/config-tree.ts';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, EndpointContribution, HostContext } from '../../model/component.ts';
@@ -13,6 +14,7 @@ import { BUSY } from '../shared/balancer.ts';
 import { workersOf } from '../oslo/accounts.ts';
 import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
 import { apiRule } from '../oslo/failure.ts';
+import { tenantLimits } from '../oslo/tenant-limits.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
 import { DATABASE_SECRET, KEY_SECRET, NAME, settingsText } from './settings.ts';
 
@@ -106,6 +108,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       secrets: [ctx.secret(KEY_SECRET), ctx.secret(DATABASE_SECRET)],
       notifies: NOTIFIES,
     }),
+    ...tenantLimits(ctx, { service: NAME, program: limits, uses: ['space'], notifies: NOTIFIES }),
     file({ path: '/etc/logrotate.d/hastack-horizon', content: LOG_ROTATION }),
     configFile(ctx, { path: INI, format: 'ini', tree: horizonIni(ctx), notifies: NOTIFIES }),
     configFile(ctx, { path: unitPath(`${UNIT}.service`), format: 'systemd', tree: SERVICE, notifies: NOTIFIES }),
