@@ -3,6 +3,7 @@
 // Manual: https://docs.openstack.org/nova/2025.1/admin/
 import compareGuests from '#programs/nova-compute/compare_guests.py';
 import listGuests from '#programs/nova-compute/list_guests.py';
+import limits from '#programs/oslo/tenant_limits/nova.py';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
 import { atLeast } from '../../model/failure.ts';
@@ -14,6 +15,7 @@ import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 import { NOVA_API } from '../nova/python-api.ts';
 import { locks } from '../oslo/sections.ts';
+import { tenantLimits } from '../oslo/tenant-limits.ts';
 import { beforeClients } from '../shared/mirror.ts';
 import { GUEST_RECORDS, comparisonHealth, comparisonTimer } from '../shared/record-checks.ts';
 import { REPORTS, timer } from '../shared/timers.ts';
@@ -104,6 +106,9 @@ function computeResources(ctx: HostContext): readonly Resource[] {
     ...cephKeys(ctx),
     ...guestPriority(ctx),
     locks('nova'),
+    ...(ctx.host.roles.some((role) => ['control', 'database', 'messaging'].includes(role))
+      ? tenantLimits(ctx, { service: 'nova', program: limits, uses: ['space'], notifies: NOTIFIES })
+      : []),
     configFile(ctx, {
       path: CONF,
       format: 'ini',
