@@ -48,8 +48,8 @@ it('counts the uncompressed data of a qcow2 file, not its virtual size', async (
 });
 
 it('refuses a conversion that would use the reserve of one Glance host', async () => {
-  await expect(convert(free(60))).rejects.toThrow('needs 0.02 GiB in /var/lib/glance, but ctl2 has 0.01 GiB');
-  expect(await convert(free(75))).toBe('[]');
+  await expect(convert(free(110))).rejects.toThrow('needs 0.02 GiB in /var/lib/glance, but ctl2 has 0.01 GiB');
+  expect(await convert(free(125))).toBe('[]');
 });
 
 it('reports a host that cannot be read, and converts', async () => {

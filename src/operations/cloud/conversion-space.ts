@@ -1,6 +1,6 @@
-// Glance converts images on the system disk of whichever host gets the upload, and does not check for space. A full disk
-// would stop MariaDB, RabbitMQ and the Ceph monitor there. So images are converted one at a time, each after a look at
-// every Glance host. A host that cannot be read is reported and does not block: `apply --cloud` needs only the APIs.
+// Glance converts images on the system disk of whichever host gets the upload. It fails an import that would use the
+// reserve there, but only after the upload. So images are converted one at a time, each after a check of every Glance
+// host. A host that cannot be read is reported and does not block: `apply --cloud` needs only the APIs.
 import { DATA } from '../../components/glance/config.ts';
 import { limiter } from '../../lib/limit.ts';
 import { HastackError } from '../../model/error.ts';
@@ -12,8 +12,8 @@ import { transportTo } from '../../run/transport.ts';
 
 type Input = Parameters<typeof transportTo>[0] & Pick<RunInput, 'emit' | 'signal'>;
 
-/** Below this share of free space a Ceph monitor shuts down (mon_data_avail_crit). */
-const RESERVE = 0.05;
+/** As RESERVE in components/oslo/tenant_limits/space.py. */
+const RESERVE = 0.1;
 const QUERY_SECONDS = 60;
 const HINT = 'free space there, or convert the file yourself (qemu-img convert -O raw) and set format: raw';
 
