@@ -103,9 +103,17 @@ def can_clone(driver: Any, volume: Any, metadata: Any, location: Any) -> bool:
 def limit_exports(module: Any) -> None:
     upload = module.RBDDriver.copy_volume_to_image
 
+    def allocated(driver: Any, volume: Any) -> int:
+        """`rbd export` writes a sparse file. The extents of a clone and its parent may overlap."""
+        extents: list[int] = []
+        with module.RBDVolumeProxy(driver, volume.name, read_only=True) as image:
+            size: int = image.size()
+            image.diff_iterate(0, size, None, lambda _, length, _exists: extents.append(length), whole_object=True)
+        return min(size, sum(extents))
+
     def limited_upload(driver: Any, context: Any, volume: Any, service: Any, metadata: Any) -> None:
         is_streamed = metadata["disk_format"] == "raw" and metadata.get("container_format") != "compressed"
-        with contextlib.nullcontext() if is_streamed else claim(metadata["id"], volume.size * 2**30):
+        with contextlib.nullcontext() if is_streamed else claim(metadata["id"], allocated(driver, volume)):
             upload(driver, context, volume, service, metadata)
 
     module.RBDDriver.copy_volume_to_image = limited_upload
