@@ -35,6 +35,9 @@ def require(directory: str, size: int) -> None:
 @contextlib.contextmanager
 def claim(directory: str, size: int) -> Iterator[None]:
     device = os.stat(directory).st_dev
+    # While it is bound, even a claim that cannot fit would abort other tenants' streams.
+    if usable(directory) - claimed(device) < size:
+        raise NoSpace()
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as holder:
         # Before the check, so that of two simultaneous claims at least one sees the other.
         holder.bind(f"\0{CLAIM}/{device}/{size}/{os.urandom(8).hex()}")
