@@ -8,13 +8,15 @@ import { confirmPlan } from './confirm-plan.ts';
 import { askingOutput } from './asking-output.ts';
 import { logInText } from './log-in.ts';
 import { mayRemoveObjects } from './confirm-removal.ts';
+import { termFlags, termsOf } from './course-terms.ts';
+import type { TermFlags } from './course-terms.ts';
 import { fillCloud } from './planned-cloud.ts';
 import { osCloudFlag } from './other-cloud.ts';
 import type { OsCloudFlag } from './other-cloud.ts';
 import { prepareRun } from './run-input.ts';
 import { specArgument } from './spec-argument.ts';
 
-interface ApplyFlags extends OsCloudFlag {
+interface ApplyFlags extends OsCloudFlag, TermFlags {
   readonly cloud?: boolean;
   readonly breakLock?: boolean;
   readonly ignoreHostChecks?: boolean;
@@ -30,7 +32,7 @@ const planArgument = {
 export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
   brief: 'Deploy the spec to the hosts',
   usage:
-    '[--cloud [--os-cloud NAME]] [--yes] [--break-lock] [--ignore-host-checks] [--limit HOST,…] [--lab] [SPEC [PLANFILE]]',
+    '[--cloud [--os-cloud NAME]] [--extend COURSE,…] [--new-term COURSE,…] [--yes] [--break-lock] [--ignore-host-checks] [--limit HOST,…] [--lab] [SPEC [PLANFILE]]',
   description: [
     'Deploys and changes, in order, members of a quorum one at a time and only while the others are healthy.',
     'If interrupted, run it again to resume. Bootstrap steps never overwrite data: exit 4 names `recover`.',
@@ -40,6 +42,8 @@ export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
     'When everything is healthy it creates the OpenStack resources (`cloud:` of the spec): projects, networks,',
     'images. It removes only what it made itself, and asks before. --cloud does only this, and takes a file with nothing else',
     'for a cloud that others deployed.',
+    'If a course had ended and is back, it asks whether that is an extension or a new term. Scripts and --yes extend within',
+    'the grace period; after it, they leave the course as it is (exit 1) without --extend or --new-term.',
     '--limit changes these hosts only. All are still read: no cluster is ever formed by it, no quorum put at risk, and',
     'what is done once for the whole cluster (databases, users, endpoints) is left out.',
   ].join('\n'),
@@ -48,12 +52,17 @@ export const applyCommand = command<ApplyFlags, [string, string | undefined]>({
     { command: 'hastack apply --lab', does: 'the twins' },
     { command: 'hastack apply --limit ctl2', does: 'only what ctl2 needs' },
     { command: 'hastack apply --cloud', does: 'only projects, networks and images' },
+    {
+      command: 'hastack apply --cloud --new-term algorithms',
+      does: 'new passwords and empty projects for a new class',
+    },
     { command: 'hastack apply cluster.yaml change.plan', does: 'only what was planned' },
   ],
   uses: ['lab', 'state', 'limit', 'yes'],
   flags: {
     cloud: toggle('Only the OpenStack resources under `cloud:`'),
     osCloud: osCloudFlag,
+    ...termFlags,
     breakLock: toggle('Take the lock from a run on another machine that is gone for good'),
     ignoreHostChecks: toggle('Deploy new hosts even if the host checks find a critical fault'),
   },
@@ -65,7 +74,8 @@ async function applySpec(call: Call<ApplyFlags>, spec: string, planFile?: string
   const output = await askingOutput(call);
   const mayRemove = mayRemoveObjects(call, output.question);
   try {
-    if (call.flags.cloud) return await fillCloud(call, spec, { emit: output.emit, mayRemove });
+    const terms = termsOf(call, output.question);
+    if (call.flags.cloud) return await fillCloud(call, spec, { emit: output.emit, mayRemove, terms });
     const prepared = await prepareRun(call, { spec, command: 'apply', emit: output.emit });
     if ('entered' in prepared) return prepared.entered;
     const { applyFlow } = await import('../operations/apply/flow.ts');
@@ -75,7 +85,7 @@ async function applySpec(call: Call<ApplyFlags>, spec: string, planFile?: string
         ? confirmPlan(call, output.question)
         : await samePlan(call, { file: planFile, cluster: name });
     const { breakLock = false, ignoreHostChecks = false } = call.flags;
-    const { error } = await applyFlow(prepared.input, { breakLock, ignoreHostChecks, check, mayRemove });
+    const { error } = await applyFlow(prepared.input, { breakLock, ignoreHostChecks, check, mayRemove, terms });
     if (error !== undefined) return exitCodeOf(error);
     output.close();
     const { flags, world } = call;

@@ -84,3 +84,12 @@ it('says what is missing for it', async () => {
     /physics\.yaml:2:\d+[^]*Did you mean vcpus/,
   );
 });
+
+it('takes the courses of --new-term', async () => {
+  const text = (until: string): string => `name: terms\ncourses: { db: { students: 1, until: ${until} } }\n`;
+  const apply = ['apply', '--os-cloud', 'campus', '--yes'];
+  expect(await run(text('2098-07-31'), ...apply)).toMatchObject({ code: 0 });
+  expect(await run(text('2099-07-31'), ...apply, '--new-term', 'db,os')).toMatchObject({ code: 2 });
+  const { code, out, err } = await run(text('2099-07-31'), ...apply, '--new-term', 'db');
+  expect([code, out + err]).toEqual([0, expect.stringContaining('new term of db')]);
+});

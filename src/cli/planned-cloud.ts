@@ -3,6 +3,7 @@ import type { Emit } from '../model/event.ts';
 import { isRemoval } from '../model/cloud-objects.ts';
 import type { ObjectChange } from '../model/cloud-objects.ts';
 import type { MayRemove, PlannedCloud } from '../operations/cloud/cloud-objects.ts';
+import type { Terms } from '../operations/cloud/new-term.ts';
 import type { Call } from './command.ts';
 import { isClusterSpec, otherCloud } from './other-cloud.ts';
 import type { OsCloudFlag } from './other-cloud.ts';
@@ -29,17 +30,22 @@ export async function plannedCloud(
 interface Filling {
   readonly emit: Emit;
   readonly mayRemove: MayRemove;
+  readonly terms: Terms;
 }
 
 /** The exit code. */
-export async function fillCloud(call: Call<OsCloudFlag>, file: string, { emit, mayRemove }: Filling): Promise<number> {
+export async function fillCloud(
+  call: Call<OsCloudFlag>,
+  file: string,
+  { emit, mayRemove, terms }: Filling,
+): Promise<number> {
   if (!(await isClusterSpec(call.world, file))) {
     const [work, { applyCloud }] = await Promise.all([
       otherCloud(call, file, emit),
       import('../operations/cloud/cloud-objects.ts'),
     ]);
     const started = work.clock.monotonic();
-    const changed = await applyCloud(work, mayRemove);
+    const changed = await applyCloud(work, mayRemove, terms);
     const seconds = (work.clock.monotonic() - started) / 1000;
     emit({ event: 'run-finished', runId: work.owner, ok: true, changed, seconds });
     return 0;
@@ -47,7 +53,7 @@ export async function fillCloud(call: Call<OsCloudFlag>, file: string, { emit, m
   const prepared = await prepareRun(call, { spec: file, command: 'apply', emit });
   if ('entered' in prepared) return prepared.entered;
   const { applyCloudFlow } = await import('../operations/cloud/flow.ts');
-  await applyCloudFlow(prepared.input, mayRemove);
+  await applyCloudFlow(prepared.input, mayRemove, terms);
   return 0;
 }
 

@@ -59,9 +59,11 @@ export interface WantedObject extends CloudObject {
 
 /**
  * What hastack records in its mark. `name`: the name in the spec. `retired`: when the grace period began. `was`: `enabled` or
- * `disabled`, before that. `deleting`: a project is enabled only so that it can be emptied.
+ * `disabled`, before that. `deleting`: a project is enabled only so that it can be emptied. `until`: the last day of a
+ * student's course. `account`: the ID of a student in the directory. `newTerm`: the course whose new term has been begun.
+ * `superseded`: its name went to a new `term` or `student`.
  */
-export const MARK_NOTES = ['name', 'retired', 'was', 'deleting'] as const;
+export const MARK_NOTES = ['name', 'retired', 'was', 'deleting', 'until', 'account', 'newTerm', 'superseded'] as const;
 export type MarkNotes = Readonly<Partial<Record<(typeof MARK_NOTES)[number], string>>>;
 
 export interface FoundObject extends CloudObject {

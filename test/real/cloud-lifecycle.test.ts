@@ -1,15 +1,18 @@
-// `cloud:` on real services: renames, the grace period and obstacles. The objects have their own owner,
+// `cloud:` on real services: renames, the grace period, obstacles and terms. The objects have their own owner,
 // so everything else in the cloud stays. Needs deployed twins with Glance in Ceph and no DNS name on the public VIP:
 //   HASTACK_TWINS=cluster.yaml npm run real -- test/real/cloud-lifecycle.test.ts
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { openSession } from '../../src/openstack/session.ts';
 import { send } from '../../src/operations/cloud/maker.ts';
 import { type Item, list } from './support/cloud-contents.ts';
 import { MINUTES } from './support/lab-tools.ts';
 import { TWINS, type TwinCloud, twinCloud, withCloudFile } from './support/twin-cloud.ts';
 
 const UNCHANGED = 'nothing to change';
+const ENDED = '2020-07-31';
 
 const SHARED = `flavors: { life-tiny: { vcpus: 1, ram: 128M, disk: 1 } }
 images: { life-blank: { file: blank.raw, format: raw } }
@@ -69,7 +72,7 @@ describe.skipIf(TWINS === undefined)('objects of a cloud in use', { timeout: 15 
     ];
     await hastack('apply', `graceDays: 7\n${SHARED}${PROJECT}`);
     expect(await state()).toEqual(['SHUTOFF', false, false]);
-    await hastack('apply', ALL);
+    await hastack('apply', `graceDays: 7\n${ALL}`);
     expect(await state()).toEqual(['ACTIVE', true, true]);
     expect(await hastack('plan', ALL)).toContain(UNCHANGED);
   });
@@ -109,7 +112,45 @@ describe.skipIf(TWINS === undefined)('objects of a cloud in use', { timeout: 15 
     await expect(api(`image GET /images/${image.id}`)).rejects.toThrow('404');
     expect(await hastack('plan', '')).toContain(UNCHANGED);
   });
+
+  it('extends a course that had ended, or starts a new term', async () => {
+    const apply = async (until: string, graceDays: number, ...flags: readonly string[]): Promise<string> => {
+      const course = `{ students: 1, until: ${until}, networks: { lan: { cidr: 192.168.13.0/24 } } }`;
+      return withCloudFile(twins, 'apply', `name: terms\ngraceDays: ${graceDays}\ncourses: { term: ${course} }`, flags);
+    };
+    const logIn = async (password: string) =>
+      openSession(twins.client, { url: twins.login.url, user: 'term-1', password, project: { name: 'term-1' } });
+    const networks = async (password: string): Promise<readonly string[]> =>
+      (await list(await logIn(password), ['network', '/networks?name=lan&shared=false', 'networks'])).map(
+        ({ id }) => id,
+      );
+    await apply(ENDED, 0);
+    await apply('2098-07-31', 7);
+    const first = await studentPassword();
+    const [lan = expect.unreachable('no network')] = await networks(first);
+    await apply(ENDED, 7);
+    await apply('2098-08-31', 7);
+    expect(await networks(first)).toEqual([lan]);
+
+    await apply(ENDED, 7);
+    await expect(apply('2099-07-31', 0)).rejects.toThrow(/no grace period left[^]*--new-term term/);
+    await expect(logIn(first)).rejects.toThrow('401');
+    await apply('2099-07-31', 7, '--new-term', 'term');
+    await expect(logIn(first)).rejects.toThrow('401');
+    const second = await studentPassword();
+    expect(await networks(second)).toEqual([expect.not.stringMatching(lan)]);
+    await api(`network GET /networks/${lan}`);
+    await apply('2099-07-31', 0, '--new-term', 'term');
+    await expect(api(`network GET /networks/${lan}`)).rejects.toThrow('404');
+    expect(await networks(second)).toHaveLength(1);
+    await apply(ENDED, 0);
+  });
 });
+
+async function studentPassword(): Promise<string> {
+  const text = await readFile(join(twins.directory, '.hastack/terms/credentials/users.yaml'), 'utf8');
+  return (parse(text) as Record<string, string>)['Default/term-1'] ?? expect.unreachable('no password');
+}
 
 async function hastack(command: 'plan' | 'apply', text: string): Promise<string> {
   return withCloudFile(twins, command, `name: life\n${text}`);

@@ -14,6 +14,8 @@ import type { ApplyOptions } from './apply.ts';
 import { awaitHealthy } from '../../run/await-healthy.ts';
 import { applyCloud, cloudWorkOf } from '../cloud/cloud-objects.ts';
 import type { MayRemove } from '../cloud/cloud-objects.ts';
+import { refuseUnknownCourses } from '../cloud/new-term.ts';
+import type { Terms } from '../cloud/new-term.ts';
 import { writeCredentials } from '../../run/identity/credentials.ts';
 import { requireFencing } from './fencing.ts';
 import { preflight } from './preflight.ts';
@@ -41,9 +43,11 @@ export interface ApplyResult {
 export interface ApplyFlowOptions extends ApplyOptions, PreflightOptions {
   /** Whether projects and the like may go that the spec no longer has; yes unless given, as on twins. */
   readonly mayRemove?: MayRemove;
+  readonly terms?: Terms;
 }
 
 export async function applyFlow(input: RunInput, options: ApplyFlowOptions = {}): Promise<ApplyResult> {
+  refuseUnknownCourses(options.terms ?? {}, input.cloud);
   const act = async (run: Run): Promise<ApplyResult> => {
     if (input.limit !== undefined) run.engine.emit({ event: 'note', message: limitNote(input.limit) });
     const connections = await checkReachable(run.engine, run.desired.hosts);
@@ -79,13 +83,13 @@ function withPreflight(
 /** What the cloud holds for its users. */
 async function fill(
   run: Run,
-  { mayRemove = async () => 'yes' }: Pick<ApplyFlowOptions, 'mayRemove'>,
+  { mayRemove = async () => 'yes', terms }: Pick<ApplyFlowOptions, 'mayRemove' | 'terms'>,
 ): Promise<Pick<Converged, 'objects' | 'error'>> {
   const work = cloudWorkOf(run);
   if (work === undefined) return {};
   let objects = 0;
   const error = await expected(async () => {
-    objects = await applyCloud({ ...work, emit: run.engine.emit }, mayRemove);
+    objects = await applyCloud({ ...work, emit: run.engine.emit }, mayRemove, terms);
   });
   return { objects, ...(error === undefined ? {} : { error }) };
 }

@@ -143,7 +143,7 @@ describe('a course', () => {
     row('users', 'algo-1')['enabled'] = false;
     expect(await plan(course(2))).toEqual([]);
     await apply('graceDays: 7');
-    await apply(course(2));
+    await apply(`graceDays: 7\n${course(2)}`);
     expect(['algo-1', 'algo-2'].map((name) => row('users', name)['enabled'])).toEqual([false, true]);
   });
 });

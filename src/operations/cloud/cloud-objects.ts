@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { storeOf } from '../../components/glance/config.ts';
 import { plural } from '../../lib/text.ts';
 import type { Clock, RandomBytes } from '../../model/clock.ts';
-import { isRemoval, namesIn, removalText } from '../../model/cloud-objects.ts';
+import { isRemoval, namesIn, objectName, removalText } from '../../model/cloud-objects.ts';
 import type { FoundObject, ObjectChange, Removal, Retained, WantedObject } from '../../model/cloud-objects.ts';
 import { HastackError, formatPosition } from '../../model/error.ts';
 import type { Emit } from '../../model/event.ts';
@@ -21,6 +21,9 @@ import type { CloudPlan } from './grace.ts';
 import type { ConversionGuard } from './maker.ts';
 import { markOf } from './mark.ts';
 import { refuseNamesakes } from './namesakes.ts';
+import { formerStudentRemoval, refuseUnknownCourses, settleTerms, termWarnings } from './new-term.ts';
+import type { Settled, Terms } from './new-term.ts';
+import { ofFormerStudents, withoutChangesOf } from './terms.ts';
 import { refuseRespellings } from './respellings.ts';
 import { planObjects } from './plan.ts';
 import { readCloud, readWholeCloud } from './read.ts';
@@ -105,11 +108,14 @@ interface Open extends CloudFound, CloudPlan {
 }
 
 export async function planCloud(work: CloudWork): Promise<CloudPlan & Pick<PlannedCloud, 'warnings'>> {
-  return withCloud(work, async ({ changes, retained, directory }) => {
+  return withCloud(work, async ({ changes: planned, retained, directory, wanted, found }) => {
     const mistakes = directory.mistakes.map(
       ({ at, message }) => `${at === undefined ? '' : `${formatPosition(at)}: `}${message}`,
     );
-    const warnings = [...directory.warnings, ...mistakes];
+    const classes = { wanted, found, graceDays: work.graceDays ?? 0, now: work.clock.now() };
+    const warnings = [...directory.warnings, ...mistakes, ...termWarnings(classes)];
+    const reused = ofFormerStudents(classes);
+    const changes = [...reused.map(formerStudentRemoval), ...withoutChangesOf(planned, reused.map(objectName))];
     return { changes, retained, ...(warnings.length === 0 ? {} : { warnings }) };
   });
 }
@@ -144,10 +150,12 @@ export async function lookAtCloud(work: CloudWork, deployed: boolean): Promise<P
 }
 
 /** Resolves with how many objects were made, changed or removed. */
-export async function applyCloud(work: CloudWork, mayRemove: MayRemove): Promise<number> {
+export async function applyCloud(work: CloudWork, mayRemove: MayRemove, terms: Terms = {}): Promise<number> {
+  refuseUnknownCourses(terms, work.wanted);
   await revokeLeftoverRoles(work);
-  return withCloud(work, async (open) => {
-    for (const message of open.directory.warnings) work.emit({ event: 'warning', message });
+  return withCloud(work, async (first) => {
+    for (const message of first.directory.warnings) work.emit({ event: 'warning', message });
+    const { open, settled } = await withTermsSettled(work, first, { terms, mayRemove });
     const removals = open.changes.filter(isRemoval);
     const possible = removals.filter(({ blocked }) => blocked === undefined);
     const may = possible.length === 0 ? 'yes' : await mayRemove(possible);
@@ -167,10 +175,33 @@ export async function applyCloud(work: CloudWork, mayRemove: MayRemove): Promise
       removals.filter(({ blocked }) => blocked !== undefined),
     );
     const errors = [...failures.map((failure) => failure.error), ...open.directory.mistakes];
-    const error = errors.length === 0 ? refusal : combined([...errors, ...(refusal ? [refusal] : [])]);
+    const undone = [...settled.errors, ...(refusal ? [refusal] : [])];
+    const error = errors.length === 0 ? together(undone) : combined([...errors, ...undone]);
     if (error !== undefined) throw error;
-    return changes.length;
+    return settled.changed + changes.length;
   });
+}
+
+/** The plan is made again once names have been freed for a new class. */
+async function withTermsSettled(
+  work: CloudWork,
+  first: Open,
+  answers: { readonly terms: Terms; readonly mayRemove: MayRemove },
+): Promise<{ readonly open: Open; readonly settled: Settled }> {
+  const { clock, signal, emit, graceDays = 0 } = work;
+  const { client, session, wanted, found } = first;
+  const marker = { session, mark: markOf(work.owner), clock, signal };
+  const settled = await settleTerms({ ...answers, wanted, found, graceDays, now: clock.now(), marker, emit });
+  const open = settled.changed === 0 ? first : await compared(work, client, session);
+  return { open: { ...open, changes: withoutChangesOf(open.changes, settled.held) }, settled };
+}
+
+/** Like `combined`, but refusals keep their exit code. */
+function together(errors: readonly HastackError[]): HastackError | undefined {
+  if (errors.length <= 1) return errors[0];
+  if (errors.some(({ code }) => code !== 'refused')) return combined(errors);
+  const [messages, hints] = [errors.map(({ message }) => message), errors.map(({ hint }) => hint)];
+  return new HastackError({ code: 'refused', message: messages.join('\n'), hint: hints.join('; ') });
 }
 
 /** Before the cloud is read: if the spec now grants such a role, the plan then grants it for good. */
@@ -195,22 +226,24 @@ function recordRights({ stateRoot }: CloudWork, { wanted, found, held }: Open, d
 }
 
 async function withCloud<T>(work: CloudWork, act: (open: Open) => Promise<T>): Promise<T> {
-  return withSession(work, async (client, session) => {
-    const { signal, owner, ldapDomain, stateRoot, clock, graceDays = 0 } = work;
-    const given = givenRights(stateRoot);
-    const reader = { session, mark: markOf(owner), ldapDomain, lacksAodh: work.lacksAodh, signal };
-    const { wanted, ids, directory, ...read } = await answered(work, async () => readCloud(reader, work.wanted, given));
-    refuseNamesakes(wanted, read.found);
-    refuseRespellings(wanted, read.found);
-    const { found, held } = withHeld(withGiven(read.found, { given, wanted: rightsIn(wanted) }), given, directory);
-    const plan = await answered(work, async () =>
-      reviewedPlan({ ...reader, wanted, found, given, groupCourses: directory.courses, graceDays, clock }),
-    );
-    return act({ client, session, ids, wanted, found, directory, held, ...plan });
-  });
+  return withSession(work, async (client, session) => act(await compared(work, client, session)));
 }
 
-async function withSession<T>(
+async function compared(work: CloudWork, client: HttpClient, session: Session): Promise<Open> {
+  const { signal, owner, ldapDomain, stateRoot, clock, graceDays = 0 } = work;
+  const given = givenRights(stateRoot);
+  const reader = { session, mark: markOf(owner), ldapDomain, lacksAodh: work.lacksAodh, signal };
+  const { wanted, ids, directory, ...read } = await answered(work, async () => readCloud(reader, work.wanted, given));
+  refuseNamesakes(wanted, read.found);
+  refuseRespellings(wanted, read.found);
+  const { found, held } = withHeld(withGiven(read.found, { given, wanted: rightsIn(wanted) }), given, directory);
+  const plan = await answered(work, async () =>
+    reviewedPlan({ ...reader, wanted, found, given, groupCourses: directory.courses, graceDays, clock }),
+  );
+  return { client, session, ids, wanted, found, directory, held, ...plan };
+}
+
+export async function withSession<T>(
   access: CloudAccess,
   act: (client: HttpClient, session: Session) => Promise<T>,
 ): Promise<T> {

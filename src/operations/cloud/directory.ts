@@ -12,6 +12,7 @@ import { notesInTags } from './mark.ts';
 import type { Mark } from './mark.ts';
 import type { List, RawLists } from './raw.ts';
 import { withSpecNames } from './spec-names.ts';
+import { withStudentAccounts } from './student-accounts.ts';
 
 type Reference = Pick<CloudObject, 'kind' | 'key'>;
 
@@ -70,6 +71,8 @@ export async function withDirectory(
       .map(({ group, at }) => ({ kind: 'group' as const, name: group, at })),
   ];
   const { warnings, mistakes } = problems(answer, missing, domain);
+  const users = [...named.users, ...answer.users];
+  const wanted = withStudentAccounts(enrolled.wanted, { lists: { ...named, users }, domain, mark });
   return {
     lists: {
       ...lists,
@@ -78,7 +81,7 @@ export async function withDirectory(
       users: [...lists.users, ...answer.users],
       groups: [...lists.groups, ...answer.groups],
     },
-    wanted: enrolled.wanted.filter((object) => !isHeld(object) && objectName(object) !== `domain ${domain}`),
+    wanted: wanted.filter((object) => !isHeld(object) && objectName(object) !== `domain ${domain}`),
     directory: { isHeld, courses, warnings: [...warnings, ...enrolled.warnings], mistakes },
   };
 }

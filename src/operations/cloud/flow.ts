@@ -3,6 +3,7 @@ import { HastackError } from '../../model/error.ts';
 import type { FoundObject } from '../../model/cloud-objects.ts';
 import { applyCloud, cloudAccessOf, cloudWorkOf, foundInCloud, lookAtCloud } from './cloud-objects.ts';
 import type { CloudAccess, CloudWork, MayRemove, PlannedCloud } from './cloud-objects.ts';
+import type { Terms } from './new-term.ts';
 import type { ContextInput } from '../../run/context.ts';
 import { NO_RENEWAL, identityWish, keptIdentity } from '../../run/identity/identity.ts';
 import { observe } from '../../run/observation.ts';
@@ -39,11 +40,11 @@ async function lookedAt(input: RunInput): Promise<{ readonly context: ContextInp
 }
 
 /** Resolves with how many objects were made, changed or removed. */
-export async function applyCloudFlow(input: RunInput, mayRemove: MayRemove): Promise<number> {
+export async function applyCloudFlow(input: RunInput, mayRemove: MayRemove, terms?: Terms): Promise<number> {
   return withRun(
     input,
     async (run) => {
-      const changed = await applyCloud({ ...required(cloudWorkOf(run)), emit: run.engine.emit }, mayRemove);
+      const changed = await applyCloud({ ...required(cloudWorkOf(run)), emit: run.engine.emit }, mayRemove, terms);
       const seconds = (run.engine.clock.monotonic() - run.started) / 1000;
       run.engine.emit({ event: 'run-finished', runId: run.id, ok: true, changed, seconds });
       return changed;

@@ -11,7 +11,7 @@ export interface CloudPlan {
   readonly retained: readonly Retained[];
 }
 
-interface Grace {
+export interface Grace {
   readonly wanted: readonly WantedObject[];
   readonly groupCourses: readonly GroupCourse[];
   readonly graceDays: number;
@@ -25,7 +25,7 @@ export function withGrace(planned: readonly ObjectChange[], grace: Grace): Cloud
     if (change.action !== 'delete' || !canBeDisabled(change.found)) return [change];
     const { found } = change;
     const since = retiredSince(found);
-    const left = found.kind === 'project' && grace.groupCourses.some(({ prefix }) => found.key.startsWith(prefix));
+    const left = found.kind === 'project' && hasLeft(found, grace);
     const until =
       left || (found.kind !== 'instance' && isStudent(found.key)) ? 'its course ends' : endOfGrace(since, grace);
     if (until === undefined) return [change];
@@ -34,6 +34,16 @@ export function withGrace(planned: readonly ObjectChange[], grace: Grace): Cloud
     return [];
   });
   return { changes, retained };
+}
+
+/** Whether it is the project of somebody whom the directory no longer shows in a running course. */
+function hasLeft({ key, notes }: FoundObject, { wanted, groupCourses }: Grace): boolean {
+  if (notes?.superseded === 'term') return false;
+  const isInside = (prefix: unknown): boolean => typeof prefix === 'string' && key.startsWith(prefix);
+  return (
+    groupCourses.some(({ prefix }) => isInside(prefix)) ||
+    (notes?.superseded === 'student' && wanted.some(({ once }) => isInside(once?.['prefix'])))
+  );
 }
 
 /** `2027-08-01T12:00:00Z` */
@@ -47,13 +57,16 @@ function canBeDisabled({ kind, fields, notes }: FoundObject): boolean {
 }
 
 /** Undefined also when somebody has enabled it again: it may be in use, so its grace period starts over. */
-function retiredSince({ fields, notes }: FoundObject): number | undefined {
+export function retiredSince({ fields, notes }: FoundObject): number | undefined {
   const since = Date.parse(notes?.retired ?? '');
   return Number.isNaN(since) || fields['enabled'] !== false ? undefined : since;
 }
 
 /** Undefined: it is over. */
-function endOfGrace(since: number | undefined, { graceDays, now }: Grace): string | undefined {
+export function endOfGrace(
+  since: number | undefined,
+  { graceDays, now }: Pick<Grace, 'graceDays' | 'now'>,
+): string | undefined {
   const end = (since ?? now) + graceDays * DAY_MS;
   return graceDays > 0 && end > now ? timestamp(end) : undefined;
 }

@@ -33,6 +33,13 @@ export function withGroupStudents(enrolment: Enrolment): Enrolled {
   };
 }
 
+/** Undefined: a course can take its students from these members. */
+export function whyUnusable(members: readonly string[] | { readonly failure: string }): string | undefined {
+  if ('failure' in members) return `could not be read (${members.failure})`;
+  if (members.length === 0) return 'has no members that Keystone can see';
+  return members.length > MOST_STUDENTS ? `has more than ${MOST_STUDENTS} members` : undefined;
+}
+
 function isOf({ prefix }: GroupCourse, object: WantedObject): boolean {
   return partiesOf(object).some(({ kind, key }) => kind === 'project' && key === `${prefix}${ANY_STUDENT}`);
 }
@@ -47,12 +54,11 @@ function enrol(course: GroupCourse, { wanted, domain, members, projects }: Enrol
   const names = members.get(course.group);
   // The group itself was not found, which is reported with the other names.
   if (names === undefined) return { warnings: [] };
-  const unusable = (why: string) => ({
-    warnings: [`the directory group ${course.group} ${why}; the course ${course.name} is left as it is`],
-  });
-  if ('failure' in names) return unusable(`could not be read (${names.failure})`);
-  if (names.length === 0) return unusable('has no members that Keystone can see');
-  if (names.length > MOST_STUDENTS) return unusable(`has more than ${MOST_STUDENTS} members`);
+  const unusable = whyUnusable(names);
+  if ('failure' in names || unusable !== undefined)
+    return {
+      warnings: [`the directory group ${course.group} ${unusable}; the course ${course.name} is left as it is`],
+    };
   const template = wanted.filter((object) => isOf(course, object));
   const existing = new Map([...projects.keys()].map((key) => [foldedName(key), key]));
   const taken = new Set<string>();
@@ -70,7 +76,12 @@ function enrol(course: GroupCourse, { wanted, domain, members, projects }: Enrol
     }
     taken.add(project);
     existing.set(foldedName(project), project);
-    return template.map((object) => ({ ...object, key: keyFor(object, { project, user: keyOf(domain, name) }) }));
+    const user = keyOf(domain, name);
+    return template.map((object) => ({
+      ...object,
+      key: keyFor(object, { project, user }),
+      ...(object.kind === 'project' ? { once: { ...object.once, student: user } } : {}),
+    }));
   });
   return { objects, warnings };
 }

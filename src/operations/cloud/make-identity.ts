@@ -5,7 +5,7 @@ import type { WantedObject } from '../../model/cloud-objects.ts';
 import { assertOwned, removeSetting } from '../../openstack/owned.ts';
 import { descriptionFor, removeMarked, renamed, send } from './maker.ts';
 import type { Maker, Making } from './maker.ts';
-import { notesFor, tagsWith } from './mark.ts';
+import { descriptionWith, notesOf, tagsWith } from './mark.ts';
 import { assertUnused } from './obstacles.ts';
 
 /** A right that is given by the spec, or was. */
@@ -40,7 +40,7 @@ export const projectMaker: Maker = {
     const project = {
       name: ownName(key),
       domain_id: domainOf(making, object),
-      tags: tagsWith(making.mark, notesFor(key)),
+      tags: tagsWith(making.mark, notesOf(object)),
       ...fields,
     };
     return (await send<{ readonly project: Made }>(making, 'identity POST /projects', { project })).project.id;
@@ -65,7 +65,7 @@ export const groupMaker: Maker = {
 export const userMaker: Maker = {
   create: async (making, object) => {
     const { key, fields } = object;
-    const description = descriptionFor(making, object.key);
+    const description = descriptionWith(making.mark, notesOf(object));
     const password = making.passwordOf(key);
     const user = {
       name: ownName(key),

@@ -4,7 +4,7 @@
 // What cannot be marked is recorded in the state directory (store/given-rights.ts).
 import { sha256Hex } from '../../lib/hash.ts';
 import { MARK_NOTES, outerKey, ownName } from '../../model/cloud-objects.ts';
-import type { CloudObject, MarkNotes } from '../../model/cloud-objects.ts';
+import type { MarkNotes, WantedObject } from '../../model/cloud-objects.ts';
 
 /** Prefix of the notes in tags, and in the metadata of an instance. */
 export const NOTE = 'hastack_';
@@ -39,8 +39,13 @@ export function notesFor(key: string): { readonly name: string } {
 }
 
 /** A floating IP has no name, and is marked with that of its load balancer. */
-export function notesOf({ kind, key }: Pick<CloudObject, 'kind' | 'key'>): { readonly name: string } {
-  return notesFor(kind === 'floating IP' ? outerKey(key) : key);
+export function notesOf({ kind, key, once }: Pick<WantedObject, 'kind' | 'key' | 'once'>): MarkNotes {
+  const { until, account } = once ?? {};
+  return {
+    ...notesFor(kind === 'floating IP' ? outerKey(key) : key),
+    ...(typeof until === 'string' ? { until } : {}),
+    ...(typeof account === 'string' ? { account } : {}),
+  };
 }
 
 export function descriptionWith(mark: Mark, notes: MarkNotes): string {

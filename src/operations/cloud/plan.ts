@@ -5,6 +5,7 @@ import { OBJECT_KINDS, REMOVED_IN_ORDER, kindOf, objectName, outerKey, partiesOf
 import type {
   FieldChange,
   FoundObject,
+  MarkNotes,
   ObjectChange,
   ObjectKind,
   Value,
@@ -70,16 +71,24 @@ function leftovers(found: readonly FoundObject[], known: ReadonlySet<string>): r
 
 /** Whether it changes hastack's mark, and not a field of the spec. */
 export function isMarkChange({ field }: FieldChange): boolean {
-  return ['mark', 'retired', 'deleting'].includes(field);
+  return ['mark', 'retired', 'deleting', 'until', 'account'].includes(field);
 }
 
 /** An instance has its name from its creation on; Nova refuses new metadata in many states. */
-function markChanges({ kind, key }: WantedObject, { notes }: FoundObject): readonly FieldChange[] {
+function markChanges(object: WantedObject, { kind, notes }: FoundObject): readonly FieldChange[] {
   if (notes === undefined) return [];
+  const wanted = notesOf(object);
+  const change = (note: keyof MarkNotes, field: string = note) => ({
+    field,
+    from: notes[note] ?? null,
+    to: wanted[note] ?? null,
+  });
   return [
-    ...(kind === 'instance' ? [] : [{ field: 'mark', from: notes.name ?? null, to: notesOf({ kind, key }).name }]),
-    { field: 'retired', from: notes.retired ?? null, to: null },
-    { field: 'deleting', from: notes.deleting ?? null, to: null },
+    ...(kind === 'instance' ? [] : [change('name', 'mark')]),
+    change('retired'),
+    change('deleting'),
+    // A student's project that `projects` keeps beyond the course is still that student's.
+    ...(kind === 'user' || wanted.until !== undefined ? [change('until'), change('account')] : []),
   ].filter(({ from, to }) => from !== to);
 }
 

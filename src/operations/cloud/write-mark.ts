@@ -1,12 +1,12 @@
 // Changes the notes in an object's mark, together with the state that they describe: disabled for a grace period, or
 // back in the spec. Keystone takes both in one request. For an instance, the order makes an interrupted run repeat the step.
-import { MARK_NOTES } from '../../model/cloud-objects.ts';
+import { LONGEST_PROJECT_NAME, MARK_NOTES, keyOf, ownName } from '../../model/cloud-objects.ts';
 import type { FoundObject, MarkNotes, WantedObject } from '../../model/cloud-objects.ts';
 import { untilActive } from '../../openstack/load-balancers.ts';
 import { OWNED_KINDS } from '../../openstack/owned-kinds.ts';
 import type { OwnedKind } from '../../openstack/owned-kinds.ts';
 import { assertOwned, removeSetting } from '../../openstack/owned.ts';
-import { timestamp } from './grace.ts';
+import { retiredSince, timestamp } from './grace.ts';
 import { patchImage } from './make-image.ts';
 import { setPower } from './make-instance.ts';
 import { send } from './maker.ts';
@@ -20,10 +20,46 @@ interface State {
   readonly enabled?: boolean;
 }
 
+/** Enough to change the mark of a project or user. */
+export type Marker = Pick<Making, 'session' | 'mark' | 'clock' | 'signal'>;
+
+/** Of an object's ID, in the name that it gets when it is set aside. */
+const ID_DIGITS = 8;
+
 export async function retire(making: Making, found: FoundObject): Promise<void> {
+  await writeMark(making, found, { notes: retiredNotes(making, found), enabled: false });
+}
+
+/** Disables a project or user and frees its name, in one request. A grace period that has begun goes on. */
+export async function setAside(marker: Marker, found: FoundObject, superseded: 'term' | 'student'): Promise<void> {
+  const suffix = `~${found.id.slice(-ID_DIGITS)}`;
+  const name = `${Array.from(ownName(found.key))
+    .slice(0, LONGEST_PROJECT_NAME - suffix.length)
+    .join('')}${suffix}`;
+  const { newTerm: _begun, ...kept } =
+    retiredSince(found) === undefined ? retiredNotes(marker, found) : { ...found.notes };
+  await markAccount(marker, found, { notes: { ...kept, ...notesFor(keyOf(name)), superseded }, enabled: false, name });
+}
+
+export async function noteNewTerm(marker: Marker, found: FoundObject, course: string): Promise<void> {
+  await markAccount(marker, found, { notes: { ...notesFor(found.key), ...found.notes, newTerm: course } });
+}
+
+function retiredNotes({ clock }: Marker, found: FoundObject): MarkNotes {
   const was = found.fields['enabled'] === false ? 'disabled' : 'enabled';
-  const notes = { ...notesFor(found.key), ...found.notes, retired: timestamp(making.clock.now()), was };
-  await writeMark(making, found, { notes, enabled: false });
+  return { ...notesFor(found.key), ...found.notes, retired: timestamp(clock.now()), was };
+}
+
+async function markAccount(
+  { session, mark, signal }: Marker,
+  { kind: what, id }: FoundObject,
+  { notes, ...more }: State & { readonly name?: string },
+): Promise<void> {
+  const kind = what === 'project' ? 'project' : 'user';
+  const { tags }: Marked = await assertOwned(session, { kind, id, owner: { mark }, signal });
+  const marked =
+    kind === 'project' ? { tags: tagsWith(mark, notes, tags) } : { description: descriptionWith(mark, notes) };
+  await send({ session, signal }, `identity PATCH /${kind}s/${id}`, { [kind]: { ...marked, ...more } });
 }
 
 /** Records the name in the spec and ends a grace period. What was disabled before that period stays disabled. */

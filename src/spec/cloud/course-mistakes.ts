@@ -57,7 +57,8 @@ export function endedCourses({ spec }: CloudFile, today: string): readonly Hit[]
       severity: 'warning',
       message: `The course ${name} ended on ${until}.`,
       impact: 'apply does not create it, and removes its projects and users if they exist.',
-      remediation: 'Correct until, or delete the course from the spec.',
+      remediation:
+        'Delete the course from the spec, or change until: apply then asks whether it is an extension or a new term.',
     }));
 }
 

@@ -13,6 +13,8 @@ export interface Student {
   readonly user: string;
   readonly project: string;
   readonly numbered: boolean;
+  readonly course: string;
+  readonly until: string;
   /** It stands for every member of this directory group. */
   readonly group?: string;
   readonly content: ProjectSpec;
@@ -24,6 +26,11 @@ const LAST_ZONE_MS = 12 * 3_600_000;
 /** The earliest date that is still current somewhere, so that no course ends during its last day. */
 export function courseDay(now: number): string {
   return new Date(now - LAST_ZONE_MS).toISOString().slice(0, 10);
+}
+
+/** When the last day is over everywhere; NaN if it is no date. */
+export function courseEnd(until: string): number {
+  return Date.parse(`${until}T24:00:00Z`) + LAST_ZONE_MS;
 }
 
 export function isDate(text: string): boolean {
@@ -47,6 +54,8 @@ export function studentsOf(spec: CloudSpec, today: string): readonly Student[] {
       namesOf(name, course).map((each) => ({
         ...each,
         numbered: typeof course.students === 'number',
+        course: name,
+        until: course.until,
         ...contentOf(name, course, each.user),
       })),
     );

@@ -4,13 +4,13 @@ import type { Position } from '../../model/error.ts';
 import { keyOf, mergedObjects } from '../../model/cloud-objects.ts';
 import type { Fields, ObjectKind, Value, WantedObject } from '../../model/cloud-objects.ts';
 import type { Network } from '../../model/cluster.ts';
-import { withoutUndefined } from '../lookup.ts';
+import { given, withoutUndefined } from '../lookup.ts';
 import type { SpecPath } from '../positions.ts';
 import type { CloudSpec } from '../schema/cloud.ts';
 import { rulesFor } from './allowed.ts';
 import { balancerObjects } from './balancers.ts';
 import { hasUnreadRoster, studentsOf } from './courses.ts';
-import type { ProjectSpec } from './courses.ts';
+import type { ProjectSpec, Student } from './courses.ts';
 import { imageObject } from './images.ts';
 
 /** `cloud:` of a spec, or a file that it names. */
@@ -60,8 +60,9 @@ export function everyObject({ files, networks, today }: ObjectsInput): readonly 
       Object.entries(spec.users ?? {}).map(([name, user]) => [name, Object.values(user.keys ?? {})]),
     ),
   );
+  const lastDays = lastDaysOf(files, today);
   return files.flatMap(({ spec, locate }) =>
-    objectsOf(spec, { domains, projects, edges, keys, today }).map(({ path, ...object }) => ({
+    objectsOf(spec, { domains, projects, edges, keys, lastDays, today }).map(({ path, ...object }) => ({
       ...object,
       // Looked up when somebody asks: a large file has thousands.
       get at() {
@@ -79,7 +80,30 @@ interface Around {
   readonly edges: ReadonlyMap<string, Network>;
   /** Public keys by user. */
   readonly keys: ReadonlyMap<string, readonly string[]>;
+  readonly lastDays: ReadonlyMap<string, string>;
   readonly today: string;
+}
+
+/** By student: the last day of the last of their courses. An account that is also under `users` belongs to no term. */
+function lastDaysOf(files: readonly CloudFile[], today: string): ReadonlyMap<string, string> {
+  const lasting = new Set(files.flatMap(({ spec }) => Object.keys(spec.users ?? {})));
+  const students = files.flatMap(({ spec }) => studentsOf(spec, today)).filter(({ user }) => !lasting.has(user));
+  return new Map(students.toSorted((a, b) => a.until.localeCompare(b.until)).map(({ user, until }) => [user, until]));
+}
+
+/** What ties a project to its course and its student. */
+function enrolmentOf(
+  { course, until, user, numbered, group, domain = DEFAULT_DOMAIN }: Student,
+  domains: DomainOf,
+): Fields {
+  return {
+    course,
+    until,
+    prefix: keyOf(domain, `${course}-`),
+    student: keyOf(domains(user), user),
+    ...(numbered ? { numbered } : {}),
+    ...given('studentGroup', group),
+  };
 }
 
 function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
@@ -92,14 +116,10 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
       domain,
       content,
     })),
-    ...students.map(({ path, domain = DEFAULT_DOMAIN, project, content, numbered, group }) => ({
-      numbered,
-      group,
-      path,
-      key: keyOf(domain, project),
-      domain,
-      content,
-    })),
+    ...students.map((student) => {
+      const { path, domain = DEFAULT_DOMAIN, project, content } = student;
+      return { once: enrolmentOf(student, domains), path, key: keyOf(domain, project), domain, content };
+    }),
   ];
   return [
     ...(spec.domains ?? []).map((name, index) => wish('domain')(keyOf(name), ['domains', index])),
@@ -111,7 +131,7 @@ function objectsOf(spec: CloudSpec, around: Around): readonly Unplaced[] {
       .filter(({ group }) => group === undefined)
       .map(({ path, user, domain }) => ({
         ...wish('user')(keyOf(domains(user), user), path),
-        once: { domainSaid: domain !== undefined },
+        once: { domainSaid: domain !== undefined, ...given('until', around.lastDays.get(user)) },
       })),
     ...sharedObjects(spec, around),
   ];
@@ -144,10 +164,8 @@ interface Project {
   readonly path: SpecPath;
   readonly key: string;
   readonly domain: string;
-  /** Of a student who has a number instead of a name. */
-  readonly numbered?: boolean;
-  /** Of the placeholder for the members of this directory group. */
-  readonly group?: string | undefined;
+  /** Of a student. */
+  readonly once?: Fields;
   readonly content: Omit<ProjectSpec, 'domain'>;
 }
 
@@ -169,8 +187,7 @@ function projectObjects(spec: CloudSpec, project: Project, { domains, edges }: A
   return [
     {
       ...wish('project')(key, path, content.description === undefined ? {} : { description: content.description }),
-      ...(project.numbered === true ? { once: { numbered: true } } : {}),
-      ...(project.group === undefined ? {} : { once: { studentGroup: project.group } }),
+      ...given('once', project.once),
     },
     ...role('user', content.users),
     ...role('group', content.groups),

@@ -61,6 +61,7 @@ export async function withCloudFile(
   { lab, directory }: TwinCloud,
   command: 'plan' | 'apply',
   text: string,
+  flags: readonly string[] = [],
 ): Promise<string> {
   await writeFile(join(directory, 'cloud.yaml'), text);
   const [program, ...words] = inLab(lab.names, [
@@ -71,6 +72,7 @@ export async function withCloudFile(
     '--os-cloud',
     lab.cluster.name,
     ...(command === 'apply' ? ['--yes'] : []),
+    ...flags,
   ]);
   const env = { ...process.env, OS_CLIENT_CONFIG_FILE: join(lab.stateDir, 'credentials', 'clouds.yaml') };
   try {
