@@ -23,6 +23,8 @@ from keystone.models.token_model import TokenModel
 LOCK_ATTRIBUTES = ["pwdAccountLockedTime", "pwdEndTime", "nsAccountLock", "krbPrincipalExpiration", "accountExpires"]
 # Any other value follows wrong passwords, which anyone can enter, and stays until the next successful bind.
 LOCKED_BY_ADMINISTRATOR = "000001010000Z"
+# Kerberos writes this time for a principal that never expires.
+NEVER = "19700101000000Z"
 # accountExpires counts steps of 100 ns since 1601; 0 means never.
 STEPS_PER_SECOND = 10_000_000
 SECONDS_BEFORE_1970 = 11_644_473_600
@@ -34,7 +36,7 @@ def is_locked(attributes: Mapping[str, Sequence[str]], now: float) -> bool:
     first = {name.lower(): values[0] for name, values in attributes.items() if values}
     # Servers write these times in UTC, so their digits sort by time.
     today = time.strftime("%Y%m%d%H%M%S", time.gmtime(now))
-    ends = [first[name] for name in ("pwdendtime", "krbprincipalexpiration") if name in first]
+    ends = [first[name] for name in ("pwdendtime", "krbprincipalexpiration") if first.get(name, NEVER) != NEVER]
     expires = int(first.get("accountexpires", "0"))
     return (
         first.get("pwdaccountlockedtime") == LOCKED_BY_ADMINISTRATOR
