@@ -276,3 +276,18 @@ it('gives a name that joins a group in the new term nothing of the last one', as
       .toSorted(),
   ).toEqual(['admin', 'algo-ben', 'algo-cleo']);
 });
+
+it.each([
+  ['a seat', '1', '2'],
+  ['a group member', GROUP, GROUP],
+])('gives %s back without a question, in a course that was extended meanwhile', async (_what, fewer, all) => {
+  enrol(['anna', 'ben']);
+  await apply(course('2027-07-31', all));
+  const before = enabled();
+  enrol(['anna']);
+  await apply(course('2027-07-31', fewer));
+  await apply(course('2027-12-31', fewer), '2027-07-01');
+  enrol(['anna', 'ben']);
+  await apply(course('2027-12-31', all), '2027-09-01');
+  expect([enabled(), warnings]).toEqual([before, []]);
+});

@@ -106,8 +106,13 @@ function revivalOf(course: Course, known: Known): readonly Revival[] {
   const hasGrace = (object: FoundObject): boolean => endOfGrace(endedAt(object), known) !== undefined;
   // A course in use keeps a seat or a group member's project until it ends, and a name only for the grace period.
   const isKept = (object: FoundObject): boolean => inUse && (course.students !== 'named' || hasGrace(object));
+  // An extension updates only the marks of current students. A new term would have set these aside.
+  const missedExtension = (object: FoundObject): boolean =>
+    inUse && !ends && course.students !== 'named' && isRetired(object);
   const isFormer = (object: FoundObject): boolean =>
-    object.notes?.newTerm === name || ofEarlierTerm(object) || (isRetired(object) && !isKept(object));
+    object.notes?.newTerm === name ||
+    (ofEarlierTerm(object) && !missedExtension(object)) ||
+    (isRetired(object) && !isKept(object));
   const revived = listed.filter(isFormer);
   // They go with their class, or a student who enrols late would find them.
   const others = ends || !inUse ? unlisted.filter(isFormer) : [];
