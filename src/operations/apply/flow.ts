@@ -16,6 +16,8 @@ import { awaitHealthy } from '../../run/await-healthy.ts';
 import { cloudWorkOf } from '../cloud/cloud-objects.ts';
 import type { MayRemove } from '../cloud/cloud-objects.ts';
 import { applyRecordedCloud } from '../cloud/recorded.ts';
+import { refuseUnknownCourses } from '../cloud/new-term.ts';
+import type { Terms } from '../cloud/new-term.ts';
 import { writeCredentials } from '../../run/identity/credentials.ts';
 import { requireFencing } from './fencing.ts';
 import { preflight } from './preflight.ts';
@@ -43,9 +45,11 @@ export interface ApplyResult {
 export interface ApplyFlowOptions extends ApplyOptions, PreflightOptions {
   /** Whether projects and the like may go that the spec no longer has; yes unless given, as on twins. */
   readonly mayRemove?: MayRemove;
+  readonly terms?: Terms;
 }
 
 export async function applyFlow(input: RunInput, options: ApplyFlowOptions = {}): Promise<ApplyResult> {
+  refuseUnknownCourses(options.terms ?? {}, input.cloud);
   const act = async (run: Run): Promise<ApplyResult> => {
     if (input.limit !== undefined) run.engine.emit({ event: 'note', message: limitNote(input.limit) });
     const connections = await checkReachable(run.engine, run.desired.hosts);
@@ -82,13 +86,13 @@ function withPreflight(
 async function fill(
   run: Run,
   { sessions }: Connections,
-  { mayRemove = async () => 'yes' }: Pick<ApplyFlowOptions, 'mayRemove'>,
+  { mayRemove = async () => 'yes', terms }: Pick<ApplyFlowOptions, 'mayRemove' | 'terms'>,
 ): Promise<Pick<Converged, 'objects' | 'error'>> {
   const work = cloudWorkOf(run);
   if (work === undefined) return {};
   let objects = 0;
   const error = await expected(async () => {
-    objects = await applyRecordedCloud(run, sessions, { work, mayRemove });
+    objects = await applyRecordedCloud(run, sessions, { work, mayRemove, terms });
   });
   return { objects, ...(error === undefined ? {} : { error }) };
 }

@@ -5,6 +5,7 @@ import type { FoundObject } from '../../model/cloud-objects.ts';
 import { cloudAccessOf, cloudWorkOf, foundInCloud, lookAtCloud } from './cloud-objects.ts';
 import type { CloudAccess, CloudWork, MayRemove, PlannedCloud } from './cloud-objects.ts';
 import { applyRecordedCloud, recordSpec } from './recorded.ts';
+import type { Terms } from './new-term.ts';
 import type { ContextInput } from '../../run/context.ts';
 import { NO_RENEWAL, identityWish, keptIdentity } from '../../run/identity/identity.ts';
 import { observe } from '../../run/observation.ts';
@@ -47,13 +48,13 @@ async function lookedAt(
 }
 
 /** Resolves with how many objects were made, changed or removed. */
-export async function applyCloudFlow(input: RunInput, mayRemove: MayRemove): Promise<number> {
+export async function applyCloudFlow(input: RunInput, mayRemove: MayRemove, terms?: Terms): Promise<number> {
   return withRun(
     input,
     async (run) => {
       const work = required(cloudWorkOf(run));
       const changed = await withControllers(run.input, async ({ done }) =>
-        applyRecordedCloud(run, await recordSpec(run, done), { work, mayRemove }),
+        applyRecordedCloud(run, await recordSpec(run, done), { work, mayRemove, terms }),
       );
       const seconds = (run.engine.clock.monotonic() - run.started) / 1000;
       run.engine.emit({ event: 'run-finished', runId: run.id, ok: true, changed, seconds });

@@ -9,6 +9,7 @@ import { copyState } from '../../run/sync/record.ts';
 import { authorOf, localHistory } from '../../store/state-history.ts';
 import { applyCloud } from './cloud-objects.ts';
 import type { CloudWork, MayRemove } from './cloud-objects.ts';
+import type { Terms } from './new-term.ts';
 
 type Sessions = ReadonlyMap<string, Session>;
 
@@ -33,11 +34,15 @@ export async function recordSpec(run: Run, sessions: Sessions): Promise<Sessions
 export async function applyRecordedCloud(
   run: Run,
   sessions: Sessions,
-  { work, mayRemove }: { readonly work: CloudWork; readonly mayRemove: MayRemove },
+  {
+    work,
+    mayRemove,
+    terms,
+  }: { readonly work: CloudWork; readonly mayRemove: MayRemove; readonly terms: Terms | undefined },
 ): Promise<number> {
   const beforeChanges = async (): Promise<void> => requireUnchanged(run, sessions);
   try {
-    return await applyCloud({ ...work, emit: run.engine.emit, beforeChanges }, mayRemove);
+    return await applyCloud({ ...work, emit: run.engine.emit, beforeChanges }, mayRemove, terms);
   } finally {
     if (sessions.size > 0 && run.engine.signal?.aborted !== true) await recordRights(run, sessions);
   }
