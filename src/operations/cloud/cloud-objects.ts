@@ -157,6 +157,7 @@ export async function applyCloud(work: CloudWork, mayRemove: MayRemove, terms: T
   await revokeLeftoverRoles(work);
   return withCloud(work, async (first) => {
     for (const message of first.directory.warnings) work.emit({ event: 'warning', message });
+    await work.beforeChanges?.();
     const { open, settled } = await withTermsSettled(work, first, { terms, mayRemove });
     const removals = open.changes.filter(isRemoval);
     const possible = removals.filter(({ blocked }) => blocked === undefined);
