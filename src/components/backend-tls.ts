@@ -1,10 +1,12 @@
 // `tls.backends`: a TLS proxy on every API host, through which the load balancers of other hosts reach its servers.
-// The servers themselves do not change, so a running cloud switches with a reload of the load balancers.
+// The servers keep their plain ports, so a running cloud switches with a reload of the load balancers.
+// Keystone's cache holds tokens and its client has no TLS, so it reaches the memcached of other hosts through the proxies too.
 import type { HaproxySection } from '../formats/haproxy-cfg-write.ts';
-import { backendTlsPort } from '../model/backend-tls.ts';
+import { TOKEN_CACHE_SECRET, backendTlsPort, cacheTlsPort, loopbackAlias } from '../model/backend-tls.ts';
+import { serviceHosts } from '../model/cluster.ts';
 import { component } from '../model/component.ts';
 import type { HostContext } from '../model/component.ts';
-import { TLS_PROXY_PACKAGE, proxyCertificate, tlsBind, tlsProxy } from './shared/tls-proxy.ts';
+import { TLS_PROXY_PACKAGE, proxyCertificate, tlsBind, tlsProxy, tlsTo } from './shared/tls-proxy.ts';
 import type { TlsProxy } from './shared/tls-proxy.ts';
 
 /** The handshake counts towards the load balancers' short connect timeout, so it must not wait for the CPU. */
@@ -27,14 +29,18 @@ export default component({
   id: 'backend-tls',
   title: 'TLS to the API servers',
   roles: [],
-  placedOn: (_cluster, endpoints) => endpoints().flatMap(({ mode, hosts }) => (mode === 'http' ? hosts : [])),
+  placedOn: (cluster, endpoints) => [
+    ...endpoints().flatMap(({ mode, hosts }) => (mode === 'http' ? hosts : [])),
+    ...serviceHosts(cluster, 'memcached'),
+  ],
   after: ['certificates', 'firewall'],
   startedBy: 'host',
   when: ({ tls }) => tls.backends,
   packages: [TLS_PROXY_PACKAGE.name],
   units: [TLS_PROXY_PACKAGE.unit],
+  secrets: [{ name: TOKEN_CACHE_SECRET, kind: 'password' }],
   certificates: [proxyCertificate(PROXY)],
-  steps: [{ on: 'each', resources: (ctx) => tlsProxy(ctx, PROXY, [health(ctx), ...listeners(ctx)]) }],
+  steps: [{ on: 'each', resources: (ctx) => tlsProxy(ctx, PROXY, [health(ctx), ...listeners(ctx), ...caches(ctx)]) }],
   health: (ctx) => [
     { name: 'TLS proxy answers', answers: `https://${healthAddress(ctx)}/alive`, restarts: PROXY.unit },
   ],
@@ -64,4 +70,22 @@ function listeners(ctx: HostContext): readonly HaproxySection[] {
     ];
     return [{ keyword: 'listen', name, lines }];
   });
+}
+
+/** One listener takes other hosts' connections to this host's memcached. One for each other memcached leads there. */
+function caches(ctx: HostContext): readonly HaproxySection[] {
+  return ctx.contributions('cache').flatMap((cache) =>
+    cache.hosts.map((host) => {
+      const address = ctx.addressOf(host, cache.use);
+      const encrypted = `${address}:${cacheTlsPort(ctx.cluster, cache)}`;
+      const lines =
+        host === ctx.host.name
+          ? [tlsBind(PROXY, encrypted), ['server', 'local', `${address}:${cache.port}`]]
+          : [
+              ['bind', `${loopbackAlias(address)}:${cache.port}`],
+              ['server', host, encrypted, ...tlsTo(host)],
+            ];
+      return { keyword: 'listen', name: `memcached-${host}`, lines };
+    }),
+  );
 }

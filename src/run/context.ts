@@ -1,7 +1,7 @@
 // What components are given: the cluster, everybody's contributions, secrets and certificates.
 // Pure: secrets and certificates were made before (run/identity/identity.ts) and come in as maps, so that building
 // the desired state twice gives the same result.
-import { backendTlsPort } from '../model/backend-tls.ts';
+import { backendTlsPort, cacheTlsPort } from '../model/backend-tls.ts';
 import type { Cluster, Host, NetworkUse } from '../model/cluster.ts';
 import { hostNamed, hostsWithRole, isMeasured } from '../model/cluster.ts';
 import type {
@@ -72,10 +72,10 @@ function declared<K extends keyof Contributions>(
 ): readonly Contributions[K][] {
   const metrics = isMeasured(cluster) ? (resolve(component.metrics, cluster) ?? []) : [];
   const endpoints = resolve(component.endpoints, cluster) ?? [];
-  const encrypted = endpoints.flatMap((endpoint) => {
-    const port = backendTlsPort(cluster, endpoint);
-    return port === undefined ? [] : [{ port, use: endpoint.backendUse }];
-  });
+  const encrypted = [
+    ...endpoints.map((endpoint) => ({ port: backendTlsPort(cluster, endpoint), use: endpoint.backendUse })),
+    ...(component.caches ?? []).map((cache) => ({ port: cacheTlsPort(cluster, cache), use: cache.use })),
+  ].flatMap(({ port, use }) => (port === undefined ? [] : [{ port, use }]));
   const all: { readonly [P in keyof Contributions]: readonly Contributions[P][] | undefined } = {
     database: resolve(component.databases, cluster),
     serviceUser: component.serviceUsers,

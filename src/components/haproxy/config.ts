@@ -8,6 +8,7 @@ import type { Contributed, EndpointContribution, HostContext } from '../../model
 import { challengeFrontends, challengeLines } from './acme-challenge.ts';
 import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks } from '../shared/balancer.ts';
 import { requestsAtOnce } from '../oslo/uwsgi.ts';
+import { tlsTo } from '../shared/tls-proxy.ts';
 import { balancedEndpoints, balancedVips } from '../shared/vips.ts';
 import { edgeFrontends } from './edge.ts';
 
@@ -289,7 +290,7 @@ function serverAddress(ctx: HostContext, endpoint: Contributed<EndpointContribut
   const address = ctx.addressOf(host, endpoint.backendUse);
   const tlsPort = host === ctx.host.name ? undefined : backendTlsPort(ctx.cluster, endpoint);
   if (tlsPort === undefined) return [`${address}:${endpoint.backendPort ?? endpoint.port}`];
-  return [`${address}:${tlsPort}`, 'ssl', 'verify', 'required', 'ca-file', 'ca.crt', 'verifyhost', host];
+  return [`${address}:${tlsPort}`, ...tlsTo(host)];
 }
 
 function serverLimit(requests: number | undefined): Line {

@@ -1,9 +1,10 @@
 // keystone.conf and the uWSGI configuration it runs under.
 // Manual: https://docs.openstack.org/keystone/2025.1/configuration/
 import type { ConfigTree } from '../../formats/config-tree.ts';
+import { loopbackAlias } from '../../model/backend-tls.ts';
 import type { HostContext } from '../../model/component.ts';
 import { databaseSection } from '../oslo/database.ts';
-import { MIDDLEWARE, cacheSection } from '../oslo/sections.ts';
+import { MIDDLEWARE, cacheSection, cacheServers } from '../oslo/sections.ts';
 import { hasMirror } from '../shared/mirror.ts';
 import { timer } from '../shared/timers.ts';
 import type { TimerContext } from '../shared/timers.ts';
@@ -30,14 +31,18 @@ const TOKEN = { expiration: 14_400, window: 172_800 } as const;
  */
 const PAIR_CACHE = { memcache_dead_retry: 3 } as const;
 
-/** A cached token holds its own id, and would cross the network in clear to memcached. Its user and roles stay cached. */
-const UNCACHED = { caching: false } as const;
-
 /** Seconds for which a token must be readable after it was issued, an hour more for clocks and caches. */
 export function readableFor(ctx: TimerContext): number {
   const option = (name: string, rendered: number): number =>
     timer(ctx, { file: 'keystone.conf', section: 'token', option: name }, rendered);
   return option('expiration', TOKEN.expiration) + option('allow_expired_window', TOKEN.window) + 3600;
+}
+
+/** Keys are distributed by a server's position in this list, so hosts with and without TLS agree on them. */
+function tokenCaches(ctx: HostContext): readonly string[] {
+  const isDirect = (server: string): boolean =>
+    !ctx.cluster.tls.backends || server.startsWith(`${ctx.address('internal')}:`);
+  return cacheServers(ctx).map((server) => (isDirect(server) ? server : loopbackAlias(server)));
 }
 
 export function keystoneConf(ctx: HostContext): ConfigTree {
@@ -50,10 +55,10 @@ export function keystoneConf(ctx: HostContext): ConfigTree {
     // minutes at most). When the host is busy, as after a boot, the flush runs into the time-out, and python-memcached keeps the
     // connection on which its answer is yet to come: from then on every key gets the value of another one, users those of others
     // too. Source: memcache.py, _Host._get_socket; seen after a power cut: Keystone refused valid tokens for minutes.
-    cache: { ...cacheSection(ctx), ...(hasMirror(ctx.cluster) ? PAIR_CACHE : {}) },
+    cache: { ...cacheSection(ctx, tokenCaches(ctx)), ...(hasMirror(ctx.cluster) ? PAIR_CACHE : {}) },
     // As much as bcrypt reads. With more Keystone warns at every log-in.
     identity: { max_password_length: 72, ...domains },
-    token: { provider: 'fernet', expiration: TOKEN.expiration, ...(ctx.cluster.tls.backends ? UNCACHED : {}) },
+    token: { provider: 'fernet', expiration: TOKEN.expiration },
     // Rotated by hastack on all hosts together, never by keystone-manage on one: it says how many keys are needed.
     fernet_tokens: { key_repository: FERNET_KEYS, max_active_keys: 3 },
     credential: { key_repository: CREDENTIAL_KEYS },

@@ -3,6 +3,7 @@
 // cannot check client certificates. A TLS proxy does that, and admits only the hosts of the spec.
 // Manuals: systemd-journal-remote(8), journal-remote.conf(5)
 import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
+import { loopbackAlias } from '../../model/backend-tls.ts';
 import { COPIES_DIRECTORY, logLimitsMiB } from '../../model/central-logs.ts';
 import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
@@ -97,7 +98,7 @@ function resources(ctx: HostContext): readonly Resource[] {
 /** The receiver keeps a journal for each source address, so each sender connects from a loopback address of its own. */
 function senders(ctx: HostContext): HaproxySection {
   const servers = ctx.members('log-upload').map(({ name }) => {
-    const source = ctx.addressOf(name, 'internal').replace(/^\d+/, '127');
+    const source = loopbackAlias(ctx.addressOf(name, 'internal'));
     // With weight 0, a certificate with another name gets no server.
     return ['server', name, PLAIN, 'source', source, 'weight', '0'];
   });

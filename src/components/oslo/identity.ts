@@ -2,6 +2,7 @@
 // `[service_user]`. All through the internal VIP, checked against the internal CA.
 // Manual: https://docs.openstack.org/keystonemiddleware/latest/, keystoneauth plugin `password`
 import type { OptionTable } from '../../formats/config-tree.ts';
+import { TOKEN_CACHE_SECRET } from '../../model/backend-tls.ts';
 import type { ClusterContext, ServiceUserContribution } from '../../model/component.ts';
 import { CA_FILE, cacheServers } from './sections.ts';
 
@@ -41,6 +42,9 @@ export function authtokenSection(ctx: Ctx, user: string, serviceType: string): O
           memcache_pool_socket_timeout: 1,
           memcache_pool_dead_retry: 30,
           token_cache_time: 300,
+          ...(ctx.cluster.tls.backends
+            ? { memcache_security_strategy: 'ENCRYPT', memcache_secret_key: ctx.secret(TOKEN_CACHE_SECRET) }
+            : {}),
         }),
   };
 }

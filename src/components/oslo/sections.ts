@@ -35,8 +35,10 @@ export function locks(service: string): Resource {
 export const CACHE_TIMEOUT = 0.1;
 
 /** `[cache]`: all memcacheds, so that a token cached by one API is known to all. */
-export function cacheSection(ctx: Pick<ClusterContext, 'contributions' | 'addressOf'>): OptionTable {
-  const servers = cacheServers(ctx);
+export function cacheSection(
+  ctx: Pick<ClusterContext, 'contributions' | 'addressOf'>,
+  servers: readonly string[] = cacheServers(ctx),
+): OptionTable {
   if (servers.length === 0) return { enabled: false };
   return {
     enabled: true,

@@ -57,6 +57,11 @@ export function tlsBind({ certificate }: TlsProxy, address: string): readonly st
   return ['bind', address, 'ssl', 'crt', `${certificate}.pem`];
 }
 
+/** For a `server` line that leads to the proxy of this host. */
+export function tlsTo(host: string): readonly string[] {
+  return ['ssl', 'verify', 'required', 'ca-file', 'ca.crt', 'verifyhost', host];
+}
+
 /** A reload drops no connection. */
 export function tlsProxy(ctx: HostContext, proxy: TlsProxy, sections: readonly HaproxySection[]): readonly Resource[] {
   const name = proxy.unit;
