@@ -33,13 +33,18 @@ describe('tls.backends', () => {
     }
   });
 
-  it('restarts no API but Keystone, and leaves compute hosts alone', () => {
-    const changed = [...resources(plain, 'ctl1')].filter(([id, desired]) => first.get(id) !== desired);
-    expect(changed.map(([id]) => id.replace(/^nftables.*/, 'nftables')).toSorted()).toEqual([
-      'file:/etc/haproxy/haproxy.cfg',
-      'file:/etc/keystone/keystone.conf',
-      'nftables',
-    ]);
+  it("leads Keystone to other hosts' memcached through the proxies, in the same order", () => {
+    const keystone = second.get('file:/etc/keystone/keystone.conf');
+    expect(keystone).toContain('memcache_servers = 127.10.10.11:11211,10.10.10.12:11211,127.10.10.13:11211');
+    const [there, here] = [first, second].map((each) => each.get('file:/etc/haproxy/hastack-backend-tls.cfg'));
+    expect(here).toMatch(/bind 127.10.10.11:11211\\n +server ctl1 10.10.10.11:21211 ssl verify required/);
+    expect(there).toMatch(/bind 10.10.10.11:21211 ssl crt backend-tls.pem\\n +server local 10.10.10.11:11211/);
+  });
+
+  it('encrypts the token cache of every other API, and leaves compute hosts alone', () => {
+    const apis = [...first.values()].filter((desired) => desired.includes('[keystone_authtoken]'));
+    expect(apis.length).toBeGreaterThan(4);
+    for (const api of apis) expect(api).toContain('memcache_security_strategy = ENCRYPT');
     expect(resources(encrypted, 'cmp1')).toEqual(resources(plain, 'cmp1'));
   });
 });

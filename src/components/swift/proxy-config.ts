@@ -43,7 +43,7 @@ export function proxyConf(ctx: HostContext): ConfigTree {
 function filterOptions(ctx: HostContext): ConfigTree {
   const { valid_interfaces: _interfaces, cafile: _ca, ...account } = clientSection(ctx, SWIFT_USER);
   const authtoken = Object.entries(authtokenSection(ctx, SWIFT_USER, 'object-store')).filter(
-    ([key]) => !key.startsWith('memcache'),
+    ([key]) => !/^memcache(d|_pool)_/.test(key),
   );
   return {
     proxy_logging: { use: 'egg:swift#proxy_logging', reveal_sensitive_prefix: 4 },
