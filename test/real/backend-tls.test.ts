@@ -66,8 +66,8 @@ describe.skipIf(TWINS === undefined)('TLS to the API servers', { timeout: 40 * M
     await on(other, 'systemctl stop keystone');
     const post = `curl -s -o /dev/null -w '%{http_code}\\n' -X POST https://${vip()}:5000/v3/users`;
     const statuses = (await on(holder, `for i in $(seq 30); do ${post}; done`)).trim().split('\n');
-    // The first one shows the proxy that the server is gone.
-    expect(statuses.filter((status) => status === '401').length).toBeGreaterThanOrEqual(29);
+    // Keystone refuses the empty request with 400. The first one shows the proxy that the server is gone.
+    expect(statuses.filter((status) => status === '400').length).toBeGreaterThanOrEqual(29);
   });
 
   it('step 5: it turns off again, and leaves no proxy or key', async () => {

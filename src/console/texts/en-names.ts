@@ -13,6 +13,7 @@ export const EN_COMPONENTS: Readonly<Record<string, string>> = {
   'nova-compute': 'Nova compute',
   'nova-host-mapping': 'Nova cell mapping',
   'token-check': 'API authentication',
+  'backend-tls': 'TLS to the API servers',
   neutron: 'Neutron (networking)',
   'ovn-central': 'OVN databases',
   cinder: 'Cinder (volumes)',

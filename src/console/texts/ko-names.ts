@@ -15,6 +15,7 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   'nova-compute': 'Nova 컴퓨트',
   'nova-host-mapping': 'Nova 셀 매핑',
   'token-check': 'API 인증',
+  'backend-tls': 'API 서버 TLS',
   neutron: 'Neutron (네트워크)',
   'ovn-central': 'OVN 데이터베이스',
   'ovn-host': 'OVN 컨트롤러',
