@@ -351,7 +351,7 @@ hosts: { ctl1: { roles: [control], addresses: { management: 10.1.0.11 } } }
 
 describe('checkSpec', () => {
   it('runs the rules over sections without errors and says which it could not decide', () => {
-    const text = add('vips: { public: { network: management, address: 10.9.9.9 } }\nntp: 5');
+    const text = add('vips: { public: { network: management, address: 10.9.9.9 } }\nntp: ["not a host"]');
     const { findings, undecided, cluster } = checkSpec(text, 'a.yaml');
     expect(cluster).toBeUndefined();
     expect(findings.map(({ rule }) => rule)).toEqual(
