@@ -11,7 +11,7 @@ import type { Lab } from '../../src/lab/context.ts';
 import { inLab } from '../../src/lab/namespace.ts';
 import { standInAddress, vantageAddress } from '../../src/lab/topology.ts';
 import type { Session } from '../../src/openstack/session.ts';
-import { MINUTES, run, scratch } from './support/lab-tools.ts';
+import { MINUTES, run, scratch, until } from './support/lab-tools.ts';
 import { SPEC, TWINS, healthy } from './support/running-twins.ts';
 import { type StockClient, labOf, stockClient } from './support/stock-client.ts';
 import { createAccount } from './support/tenant/account.ts';
@@ -45,7 +45,7 @@ describe.skipIf(TWINS === undefined)('a member', { timeout: 15 * MINUTES }, () =
     const [program, ...words] = inLab(lab.names, [process.execPath, script, allowed, closed]);
     const server = spawn(program, words, { stdio: ['ignore', 'pipe', 'inherit'] });
     server.stdout.on('data', (part: Buffer) => (log += part.toString()));
-    await expect.poll(() => log, SOON).toContain(closed);
+    await until('the server listens', 60, async () => log.includes(closed));
     // Only the guards keep the services from it.
     await on(`curl -sSf --noproxy '*' http://${closed}/`);
     return async () => {
