@@ -172,8 +172,8 @@ describe.skipIf(TWINS === undefined)('a member', { timeout: 15 * MINUTES }, () =
     const upload = async (size: number) =>
       status('/auth/login/', '-b', `csrftoken=${'a'.repeat(32)}`, '-F', `data=@${await diskFile('raw', size)}`);
     expect(await upload(TOO_LARGE_MIB)).toBe('413');
-    // Past the limit, the form lacks its CSRF token.
-    expect(await upload(16)).toBe('403');
+    // The limit lets it through. The form lacks its CSRF token, so Horizon redirects.
+    expect(await upload(16)).toBe('302');
     await expect.poll(async () => on(`${inUnit}ls /var/tmp`), SOON).toBe('');
   });
 
