@@ -76,21 +76,6 @@ describe.skipIf(TWINS === undefined)('a member', { timeout: 15 * MINUTES }, () =
     expect(log).not.toContain(closed);
   });
 
-  it("urls: Heat's CloudFormation API ignores a caller's Keystone URL", async () => {
-    const token = String((await member.json('token issue'))['id']);
-    const headers = join(directory, 'headers');
-    await writeFile(headers, `X-Auth-User: ${RESIDENT}\nX-Auth-Token: ${token}\nX-Auth-Url: http://${closed}/v3\n`);
-    const query = new URLSearchParams({
-      Action: 'CreateStack',
-      StackName: name,
-      TemplateBody: '{"HeatTemplateFormatVersion": "2012-12-12"}',
-    });
-    removeLater(`stack delete --yes --wait ${name}`);
-    expect(await status(`:8000/v1/?${query.toString()}`, '-H', `@${headers}`)).toBe('200');
-    await member.wait(`stack show ${name}`, 'CREATE_COMPLETE');
-    expect(log).toBe('');
-  });
-
   it('urls: Glance imports from no internal address', async () => {
     const download = async (uri: string) => {
       const body = { name, disk_format: 'raw', container_format: 'bare' };

@@ -11,8 +11,8 @@ vips:
 hosts:
   srv1: { roles: [control, network, storage, compute], addresses: { management: 10.10.1.11 } }
 services: { ceph: { devices: { empty: true } }, glance: { store: ceph }, heat: true, aodh: true, octavia: true }
-# The guests have no operating system that could shut down.
-config: { nova.conf: { DEFAULT: { shutdown_timeout: 1 } } }
+# The guests have no operating system that could shut down, and ten of them must fit on two cores.
+config: { nova.conf: { DEFAULT: { shutdown_timeout: 1, cpu_allocation_ratio: 8 } } }
 operators: [10.10.1.254]
 ssh: { from: operators }
 tenantUrls: { allow: [10.10.1.254] }
