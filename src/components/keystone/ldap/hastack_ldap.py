@@ -39,13 +39,9 @@ def read_settings(path: str) -> Settings:
 
 def connect(settings: Settings, server: str, dn: str, password: str) -> Any:
     """Returns a bound connection."""
-    connection = prepare(settings, server)
-    bind(connection, dn, password)
-    return connection
-
-
-def prepare(settings: Settings, server: str) -> Any:
-    """With ldaps, nothing is sent before the first request."""
+    if not password:
+        # To a server, a name without a password is a successful anonymous bind.
+        raise ldap.INVALID_CREDENTIALS({"desc": "empty password"})
     connection = ldap.initialize(server)
     connection.timeout = settings.timeout
     for option, value in (
@@ -60,14 +56,8 @@ def prepare(settings: Settings, server: str) -> Any:
         connection.set_option(option, value)
     if not server.startswith("ldaps:"):
         connection.start_tls_s()
-    return connection
-
-
-def bind(connection: Any, dn: str, password: str) -> None:
-    if not password:
-        # To a server, a name without a password is a successful anonymous bind.
-        raise ldap.INVALID_CREDENTIALS({"desc": "empty password"})
     connection.simple_bind_s(dn, password)
+    return connection
 
 
 def search(connection: Any, query: Search, limit: int | None = None) -> list[Entry]:
