@@ -1,5 +1,5 @@
 // `tls.backends`: a TLS proxy on every API host, through which the load balancers of other hosts reach its servers.
-// The servers keep their plain ports, so a running cloud switches with a reload of the load balancers.
+// The servers keep their plain ports, so the load balancers of a running cloud can switch one at a time.
 // Keystone's cache holds tokens and its client has no TLS, so it reaches the memcached of other hosts through the proxies too.
 import type { HaproxySection } from '../formats/haproxy-cfg-write.ts';
 import { TOKEN_CACHE_SECRET, backendTlsPort, cacheTlsPort, loopbackAlias } from '../model/backend-tls.ts';
