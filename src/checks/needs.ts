@@ -32,7 +32,7 @@ export function spaceNeeds(cluster: Cluster, host: Host): { readonly memoryMiB: 
     memoryMiB: Math.ceil(
       sum('memory') +
         (has('galera') ? bufferPoolMiB(cluster, host.name) : 0) +
-        (has('memcached') ? memcachedMiB(cluster) : 0),
+        (has('memcached') ? memcachedMiB(cluster, host.name) : 0),
     ),
     diskMiB: Math.ceil(sum('disk') + (has('galera') ? options('galera', 'gcache', 1024) : 0)),
   };

@@ -35,7 +35,7 @@ async function check(line: string, spec = CLOUD, world = fakeWorld()): Promise<r
 describe('an override', () => {
   it.for<readonly [string, RegExp, string?]>([
     ['local_settings.py: { A: { b: 1 } }', /^warning at b: .*Dictionaries/],
-    ['mariadb.service: { Service: { Nice: 1, CPUWeight: 9 } }', /^warning at mariadb.service: No host has/],
+    ['drbd.conf: { disk: { c-min-rate: 1M, c-max-rate: 9M } }', /^warning at drbd.conf: No host has/],
     ['hosts: { cmp2: { keystone.conf: { token: { expiration: 1 } } } }', /^warning at keystone.conf: cmp2 has no/],
     ['/etc/haproxy/haproxy.cfg: { global: { maxconn: 9 } }', /mean haproxy.cfg/],
     ['nova.cnf: { DEFAULT: { debug: true } }', /mean nova.conf/],
@@ -84,7 +84,7 @@ describe('an override', () => {
     ['nova.conf: { DEFAULT: { debug: true } }, hosts: { cmp1: { nova.conf: { DEFAULT: { debug: null } } } }'],
     ['nova.conf: { profiler: { socket_timeout: 1 }, pci: { alias: [a, b] }, DEFAULT: { cpu_allocation_ratio: null } }'],
     ['cinder.conf: { DEFAULT: { enabled_backends: "ceph,cephs" }, cephs: { vendor_address: a } }'],
-    ['my.cnf: { mariadb: { max-connections: 900 }, mysqld: { slow_query_log: true } }'],
+    ['my.cnf: { mariadb: { max-connections: 9000 }, mysqld: { slow_query_log: true } }'],
     ['haproxy.cfg: { listen wiki: { bind: ":8443", server: [a 10.0.0.1:80] }, defaults: { option httplog: false } }'],
     ['keepalived.conf: { vrrp_instance: { advert_int: 2 } }, local_settings.py: { SESSION_TIMEOUT: 60 }'],
     ['keystone-uwsgi.ini: { uwsgi: { processes: 3 } }, ceph.conf: { osd: { osd_memory_target: 4G } }'],

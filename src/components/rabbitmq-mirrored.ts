@@ -22,7 +22,14 @@ import { resourceId } from './shared/mirror-cib.ts';
 import { MIRROR_DIRECTORY, MIRROR_MARKS } from './shared/mirror-place.ts';
 import { apiLogin, askApi } from './rabbitmq/api.ts';
 import { definitionsOf } from './rabbitmq/backup.ts';
-import { ADMIN_SECRET, AFTER_EPMD, AMQPS_PORT, rabbitmqConf, runtimeArguments } from './rabbitmq/config.ts';
+import {
+  ADMIN_SECRET,
+  AFTER_EPMD,
+  AMQPS_PORT,
+  rabbitmqConf,
+  raisedLimits,
+  runtimeArguments,
+} from './rabbitmq/config.ts';
 import { definitions } from './rabbitmq/definitions.ts';
 import { COOKIE_SECRET, cookieResources } from './rabbitmq/cookie.ts';
 
@@ -112,7 +119,10 @@ function unitFiles(ctx: HostContext): readonly Resource[] {
       path: '/etc/systemd/system/rabbitmq-server.service.d/hastack.conf',
       overrideAs: 'rabbitmq-server.service',
       format: 'systemd',
-      tree: { Unit: AFTER_EPMD, Service: { ExecStartPre: takeOver(DATA), ...beforeClients(ctx.cluster) } },
+      tree: {
+        Unit: AFTER_EPMD,
+        Service: { ExecStartPre: takeOver(DATA), ...beforeClients(ctx.cluster), ...raisedLimits(ctx) },
+      },
       notifies: [UNIT],
     }),
   ];

@@ -183,6 +183,8 @@ export interface Cluster {
   readonly backups?: ScheduledBackups;
   /** Keystone domains other than Default that the spec and its files name. */
   readonly loginDomains?: readonly string[];
+  /** How many desktops the spec and its files have. */
+  readonly desktops?: number;
   /** Those of `services` that are only planned; in clusters that predictions are made of. */
   readonly onlyPlanned?: readonly string[];
   readonly overrides: { readonly all: FileOverrides; readonly hosts: Readonly<Record<string, FileOverrides>> };

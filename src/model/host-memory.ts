@@ -67,6 +67,7 @@ export function bufferPoolMiB(cluster: Cluster, host: string): number {
   return optionMiB(hostOption(cluster, host, ['my.cnf', 'mariadbd', 'innodb_buffer_pool_size'])) ?? 1024;
 }
 
-export function memcachedMiB(cluster: Cluster): number {
-  return Number(cluster.services['memcached']?.['memory'] ?? 512);
+export function memcachedMiB(cluster: Cluster, host: string): number {
+  const overridden = Number(hostOption(cluster, host, ['memcached.conf', '', 'm']));
+  return overridden > 0 ? overridden : Number(cluster.services['memcached']?.['memory'] ?? 512);
 }

@@ -16,6 +16,7 @@ import type { ParsedSpec } from './parse.ts';
 import { presetNamed } from './presets/all.ts';
 import { DEFAULT_PRESET } from './presets/names.ts';
 import { resolveSpec } from './resolve.ts';
+import capacity, { capacityHits } from './rules/capacity.ts';
 import { SPEC_RULES } from './rules/registry.gen.ts';
 import type { SpecRuleFile } from './rules/registry.gen.ts';
 import type { Hit, RuleInput, SpecRule } from './rules/rule.ts';
@@ -59,6 +60,18 @@ export function checkSpec(text: string, file: string, files?: RuleInput['files']
     findings: findings.toSorted(byPosition),
     undecided: undecidedOf(parsed),
   };
+}
+
+/** Desktops can be counted only when cloud files and rosters have been read: capacity is then judged again. */
+export function withDesktops(check: SpecCheck, desktops: number): SpecCheck {
+  if (check.cluster === undefined || desktops === 0) return check;
+  const cluster = { ...check.cluster, desktops };
+  const locate = { key: check.keyPositionOf, value: check.positionOf };
+  const findings = [
+    ...check.findings.filter(({ rule }) => rule !== capacity.id),
+    ...capacityHits(cluster, check.config).map((hit) => findingOf(capacity, hit, locate)),
+  ];
+  return { ...check, cluster, findings: findings.toSorted(byPosition) };
 }
 
 /** For commands that deploy. HastackError `spec-invalid` lists every critical finding. */
@@ -166,10 +179,10 @@ function criticalOf({ findings }: FindingReport): readonly Finding[] {
 }
 
 function runRule(rule: SpecRule, input: RuleInput, parsed: ParsedSpec): readonly Finding[] {
-  return rule.check(input).map((hit) => findingOf(rule, hit, parsed));
+  return rule.check(input).map((hit) => findingOf(rule, hit, parsed.locate));
 }
 
-function findingOf(rule: SpecRule, hit: Hit, { locate }: ParsedSpec): Finding {
+function findingOf(rule: SpecRule, hit: Hit, locate: Pick<ParsedSpec['locate'], 'key' | 'value'>): Finding {
   return {
     rule: rule.id,
     severity: hit.severity ?? rule.severity,

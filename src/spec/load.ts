@@ -5,11 +5,12 @@ import { encodingOf } from '../lib/encoding.ts';
 import { HastackError, formatPosition } from '../model/error.ts';
 import type { Position } from '../model/error.ts';
 import type { Finding } from '../model/finding.ts';
-import { checkSpec } from './check.ts';
+import { checkSpec, withDesktops } from './check.ts';
 import { filesOfCeph } from './existing-ceph.ts';
 import type { SpecCheck } from './check.ts';
 import { CLOUD_RULE, checkCloud, parseCloudFile } from './cloud/check.ts';
 import type { ParsedCloudFile } from './cloud/check.ts';
+import { desktopCount } from './cloud/desktop-count.ts';
 import { loginDomains } from './cloud/domains.ts';
 import type { CloudFile } from './cloud/objects.ts';
 import { rosterError } from './cloud/roster/error.ts';
@@ -29,9 +30,10 @@ export async function loadSpec(path: string, today?: string, edited?: string): P
   const text = edited ?? decode(path, await read(path, 'the spec'));
   const check = await checkWithFiles(text, path);
   const { files: cloudFiles, findings, specFiles } = await loadCloud({ ...check, text }, path, today);
+  const sized = withDesktops(check, desktopCount(cloudFiles));
   return {
-    ...withLoginDomains(check, cloudFiles),
-    findings: [...check.findings, ...findings],
+    ...withLoginDomains(sized, cloudFiles),
+    findings: [...sized.findings, ...findings],
     text,
     file: path,
     cloudFiles,

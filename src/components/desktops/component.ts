@@ -92,7 +92,7 @@ function resources(ctx: HostContext): readonly Resource[] {
         configFile(ctx, {
           path: `/etc/systemd/system/${name}.service`,
           format: 'systemd',
-          tree: portalUnit({ ...process, settings: path }),
+          tree: portalUnit(ctx.cluster, { ...process, settings: path }),
           notifies,
         }),
       ];

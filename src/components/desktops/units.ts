@@ -2,6 +2,8 @@
 // settings. No MemoryDenyWriteExecute: Node compiles code as it runs.
 // Manual: systemd.exec(5)
 import type { ConfigTree } from '../../formats/config-tree.ts';
+import type { Cluster } from '../../model/cluster.ts';
+import { serviceLimits } from '../../model/service-load.ts';
 
 export const PROGRAM = '/usr/local/lib/hastack/portal.cjs';
 
@@ -12,7 +14,7 @@ interface Process {
   readonly settings: string;
 }
 
-export function portalUnit({ title, command, settings }: Process): ConfigTree {
+export function portalUnit(cluster: Cluster, { title, command, settings }: Process): ConfigTree {
   return {
     Unit: {
       Description: title,
@@ -26,7 +28,7 @@ export function portalUnit({ title, command, settings }: Process): ConfigTree {
       Restart: 'always',
       RestartSec: '500ms',
       TimeoutStopSec: '10',
-      LimitNOFILE: '65536',
+      LimitNOFILE: serviceLimits(cluster).portalFiles,
       DynamicUser: 'yes',
       CapabilityBoundingSet: '',
       LockPersonality: 'yes',

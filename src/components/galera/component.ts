@@ -11,10 +11,12 @@ import { component } from '../../model/component.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { vipFor } from '../../model/vip.ts';
+import { OPEN_FILES, serviceLimits } from '../../model/service-load.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
 import { OPTION_FILE, clientAccounts } from './clients.ts';
+import { limitDropIn } from '../shared/limit-drop-in.ts';
 import { databases } from '../shared/mariadb.ts';
 import { galeraBackup } from './backup.ts';
 import { endpoint } from './endpoint.ts';
@@ -98,6 +100,7 @@ function memberResources(ctx: HostContext): readonly Resource[] {
 /** In an order that is safe on a running member: each file comes after those that it relies on. */
 function gateAndRejoin(ctx: HostContext): readonly Resource[] {
   const members = ctx.members('galera').map((host) => ctx.addressOf(host.name, 'internal'));
+  const { databaseFiles } = serviceLimits(ctx.cluster);
   return [
     file({
       path: '/etc/hastack/galera.conf',
@@ -106,10 +109,10 @@ function gateAndRejoin(ctx: HostContext): readonly Resource[] {
     file({ path: `${LIBRARY}/galera-position`, content: positionProgram }),
     file({ path: `${LIBRARY}/galera-gate`, content: gateProgram, mode: '0755' }),
     file({ path: `${LIBRARY}/galera-rejoin`, content: rejoinProgram, mode: '0755' }),
-    configFile(ctx, {
-      path: '/etc/systemd/system/mariadb.service.d/hastack.conf',
-      format: 'systemd',
-      tree: MARIADB_DROP_IN,
+    limitDropIn(ctx, {
+      unit: 'mariadb',
+      tree: { Service: { ...MARIADB_DROP_IN['Service'], LimitNOFILE: databaseFiles } },
+      isRaised: databaseFiles > OPEN_FILES,
     }),
     configFile(ctx, {
       path: '/etc/systemd/system/hastack-galera-rejoin.timer',

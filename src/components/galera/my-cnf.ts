@@ -44,7 +44,7 @@ export function galeraConf(ctx: HostContext): ConfigTree {
       binlog_format: 'ROW',
       default_storage_engine: 'InnoDB',
       innodb_autoinc_lock_mode: 2,
-      ...serverOptions('galera'),
+      ...serverOptions(ctx, 'galera'),
     },
     galera: {
       wsrep_on: 'ON',

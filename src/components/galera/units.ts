@@ -19,8 +19,6 @@ export const MARIADB_DROP_IN: ConfigTree = {
     ExecStartPost: ['', `+/bin/rm -f ${MARK}`],
     TimeoutStopSec: '120',
     SendSIGKILL: 'yes',
-    // The clients' connections and files of a large cloud. Source: MariaDB manual, open_files_limit.
-    LimitNOFILE: '65536',
   },
 };
 

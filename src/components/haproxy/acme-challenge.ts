@@ -5,6 +5,7 @@ import { acmeAccount } from '../../lib/acme-account.ts';
 import { ACME_SECRETS, CHALLENGE_PORT, acmeVips } from '../../model/acme.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import { edgeVip } from '../../model/desktop-edge.ts';
+import { serviceLimits } from '../../model/service-load.ts';
 import { balancedVips } from '../shared/vips.ts';
 
 export const CHALLENGE_PATH = '/.well-known/acme-challenge/';
@@ -30,7 +31,7 @@ export function challengeFrontends(ctx: ClusterContext): readonly HaproxySection
     lines: [
       ['bind', `${address}:${CHALLENGE_PORT}`],
       // This port faces the Internet, and shares the global limit with the database and the APIs.
-      ['maxconn', String(Math.ceil(Number(ctx.options('haproxy')['maxConnections'] ?? 20_000) / 20))],
+      ['maxconn', String(Math.ceil(serviceLimits(ctx.cluster).balancer / 20))],
       ...challengeLines(ctx),
       withHttps.has(name)
         ? ['http-request', 'redirect', 'prefix', `https://${dnsName}`]

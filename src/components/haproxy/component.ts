@@ -13,6 +13,7 @@ import { seconds } from '../../model/seconds.ts';
 import { writeHaproxyCfg } from '../../formats/haproxy-cfg-write.ts';
 import { mergeHaproxyOverrides } from '../../formats/keyword-overrides.ts';
 import { managedHeader } from '../../formats/managed-header.ts';
+import { serviceLimits } from '../../model/service-load.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
 import { unit } from '../../resources/unit.ts';
@@ -109,7 +110,8 @@ function haproxyResources(ctx: HostContext): readonly Resource[] {
         Service: {
           Restart: 'always',
           RestartSec: '50ms',
-          LimitNOFILE: '65536',
+          // Needs no restart: at a reload the master, which is root, raises its own limit.
+          LimitNOFILE: serviceLimits(ctx.cluster).balancerFiles,
           ExecReload: RELOAD,
           ...beforeOtherWork(ctx.cluster),
         },

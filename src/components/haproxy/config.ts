@@ -6,6 +6,7 @@ import { backendTlsPort } from '../../model/backend-tls.ts';
 import { isMeasured } from '../../model/cluster.ts';
 import type { Contributed, EndpointContribution, HostContext } from '../../model/component.ts';
 import { OBJECT_STORE } from '../../model/object-store.ts';
+import { serviceLimits } from '../../model/service-load.ts';
 import { challengeFrontends, challengeLines } from './acme-challenge.ts';
 import { CONNECT_TIMEOUT, DEFAULT_CHECKS, backendChecks } from '../shared/balancer.ts';
 import { requestsAtOnce } from '../oslo/uwsgi.ts';
@@ -114,7 +115,7 @@ function globalSection(ctx: HostContext): HaproxySection {
 }
 
 function maxConnections(ctx: HostContext): number {
-  return Number(ctx.options('haproxy')['maxConnections'] ?? 20_000);
+  return serviceLimits(ctx.cluster).balancer;
 }
 
 function defaultsSection(): HaproxySection {

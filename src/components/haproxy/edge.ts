@@ -6,6 +6,7 @@ import type { HaproxySection } from '../../formats/haproxy-cfg-write.ts';
 import type { Vip } from '../../model/cluster.ts';
 import type { EndpointContribution } from '../../model/component.ts';
 import { edgeOrigin } from '../../model/desktop-edge.ts';
+import { EDGE_SHARE } from '../../model/service-load.ts';
 import { REDIRECT_PORT } from '../shared/vips.ts';
 
 type Line = readonly string[];
@@ -69,7 +70,7 @@ export function edgeFrontends(
       name,
       lines: [
         ['bind', `${vip.address}:${port}`, 'ssl', ...certificates, 'alpn', 'http/1.1'],
-        limit(0.4),
+        limit(EDGE_SHARE),
         ...expectProxy,
         ...DEAD_CLIENTS,
         ['http-request', 'set-header', 'X-Forwarded-For', '%[src]'],

@@ -7,6 +7,7 @@ import type { ClusterContext, EndpointContribution, HostContext } from '../../mo
 import type { MemberGroup } from '../../model/member-group.ts';
 import type { Resource } from '../../model/resource.ts';
 import { vipFor } from '../../model/vip.ts';
+import { serviceLimits } from '../../model/service-load.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { databases, serverOptions } from '../shared/mariadb.ts';
 import {
@@ -92,7 +93,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
         mariadbd: {
           datadir: DATABASES_ON_MIRROR,
           'bind-address': ctx.address('internal'),
-          ...serverOptions(NAME),
+          ...serverOptions(ctx, NAME),
         },
       },
       validate: TAKES_OPTIONS,
@@ -109,7 +110,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
           TimeoutStartSec: String(START_TIMEOUT),
           TimeoutStopSec: '120',
           SendSIGKILL: 'yes',
-          LimitNOFILE: '65536',
+          LimitNOFILE: serviceLimits(ctx.cluster).databaseFiles,
           ...beforeOtherWork(ctx.cluster),
         },
       },

@@ -11,6 +11,7 @@ import type { ComponentRule, Interruption } from '../../model/failure.ts';
 import type { Resource } from '../../model/resource.ts';
 import { seconds } from '../../model/seconds.ts';
 import { mergeOverrides } from '../../formats/overrides.ts';
+import { CONSOLE_PORTS } from '../../model/service-load.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 import { computeUpCheck } from '../nova/health.ts';
@@ -26,7 +27,6 @@ import { guestPriority } from './guest-priority.ts';
 import { HOST_SETTINGS_ARGUMENTS, hostSettings } from './host-settings.ts';
 import { computeIdentity } from './identity.ts';
 import {
-  CONSOLE_PORTS,
   LIBVIRT_CERTIFICATE,
   LIBVIRT_TLS_PORT,
   MIGRATION_PORTS,

@@ -18,7 +18,6 @@ import { CEPH_SECRET, diskKeyId, sharesKeyOfVolumes, withCeph } from './config.t
 export const LIBVIRT_TLS_PORT = 16_514;
 /** QEMU takes a free one of these for the memory of a guest that arrives. */
 export const MIGRATION_PORTS = { first: 49_152, last: 49_215 } as const;
-export const CONSOLE_PORTS = { first: 5900, last: 6899 } as const;
 export const LIBVIRT_CERTIFICATE = 'libvirt';
 export const QEMU_CERTIFICATE = 'qemu';
 export const SOCKETS = ['libvirtd', 'libvirtd-ro', 'libvirtd-admin', 'libvirtd-tls'] as const;

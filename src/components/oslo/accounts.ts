@@ -4,6 +4,8 @@ import type { Cluster } from '../../model/cluster.ts';
 import type { Component, DatabaseContribution, SecretContribution } from '../../model/component.ts';
 import { SERVICE_ROLE } from './identity.ts';
 
+export { workersOf } from '../../model/service-load.ts';
+
 export interface AccountsOptions {
   /** User everywhere, and name of its vhost: `nova`. */
   readonly name: string;
@@ -42,13 +44,4 @@ export function accounts({
       kind: 'password',
     })),
   };
-}
-
-/**
- * Processes of each part of a service per host: `services: { nova: { workers: 8 } }`. Not the cores of a host: the
- * sum of all pools of connections must be known before any host is read (database.ts).
- */
-export function workersOf(cluster: Cluster, service: string): number {
-  const wanted = cluster.services[service]?.['workers'];
-  return typeof wanted === 'number' ? wanted : 4;
 }

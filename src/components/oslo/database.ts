@@ -5,13 +5,9 @@
 // Manual: https://docs.openstack.org/oslo.db/latest/reference/opts.html
 import type { OptionTable } from '../../formats/config-tree.ts';
 import type { ClusterContext } from '../../model/component.ts';
+import { POOLED } from '../../model/service-load.ts';
 import { CA_FILE } from './sections.ts';
 import { vipAddress } from '../shared/vips.ts';
-
-/** All clients are on one server (single writer), so this is what the whole cluster has. */
-export const MAX_CONNECTIONS = 4096;
-/** For checks, joining members and operators. */
-const RESERVED = 96;
 
 /** Packages. Debian only recommends the compiled parts of SQLAlchemy; without them every row is put together in Python. */
 export const DATABASE_CLIENT = ['python3-pymysql', 'python3-sqlalchemy-ext'];
@@ -45,7 +41,7 @@ export function poolSizes(ctx: Pick<ClusterContext, 'contributions'>): {
   const pools = ctx
     .contributions('database')
     .reduce((sum, { pools: perHost = 1, hosts }) => sum + perHost * hosts.length, 0);
-  const share = Math.max(2, Math.floor((MAX_CONNECTIONS - RESERVED) / Math.max(1, pools)));
+  const share = Math.max(POOLED.least, Math.floor(POOLED.connections / Math.max(1, pools)));
   const kept = Math.min(10, Math.ceil(share / 3));
   return { max_pool_size: kept, max_overflow: Math.min(20, share - kept) };
 }

@@ -11,11 +11,12 @@ import { runShell } from '../../../test/support/run-shell.ts';
 import { cloudCluster } from '../../../test/support/sample-cluster.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import type { ClusterContext, Contributions } from '../../model/component.ts';
+import { serviceLimits } from '../../model/service-load.ts';
 import { clusterContext } from '../../run/context.ts';
 import { clusterComponents } from '../../run/desired.ts';
 import { COMPONENTS } from '../registry.gen.ts';
 import { connectedScript } from './connected.ts';
-import { MAX_CONNECTIONS, databaseUrl, poolSizes } from './database.ts';
+import { databaseUrl, poolSizes } from './database.ts';
 import { workerRule } from './failure.ts';
 import { authtokenSection, clientSection, serviceUserSection } from './identity.ts';
 import { RABBIT, transportUrl } from './messaging.ts';
@@ -52,11 +53,14 @@ describe('pools of database connections', () => {
     return pools * (kept + more);
   };
 
-  it.each([1, 4, 8, 16])('stay below max_connections together with %i workers', (workers) => {
+  it.each([1, 4, 8, 16, 64])('stay below max_connections together with %i workers', (workers) => {
     const { services } = cloudCluster();
-    const busy = Object.fromEntries(Object.entries(services).map(([name, options]) => [name, { ...options, workers }]));
+    const hosts = ['ctl1', 'ctl2', 'ctl3'];
+    const busy = Object.fromEntries(
+      Object.entries(services).map(([name, options]) => [name, { hosts, ...options, workers }]),
+    );
     const context = contextOf(cloudCluster({ services: busy }));
-    expect(sum(context)).toBeLessThan(MAX_CONNECTIONS);
+    expect(sum(context)).toBeLessThan(serviceLimits(context.cluster).database);
     expect(poolSizes(context).max_pool_size).toBeGreaterThanOrEqual(1);
   });
 

@@ -5,6 +5,7 @@ import { isMeasured } from '../../model/cluster.ts';
 import type { HostContext } from '../../model/component.ts';
 import { loginOf } from '../../model/rotation.ts';
 import type { Account } from '../../model/rotation.ts';
+import { OPEN_FILES, serviceLimits } from '../../model/service-load.ts';
 
 export const AMQPS_PORT = 5671;
 export const MANAGEMENT_PORT = 15_672;
@@ -111,6 +112,12 @@ export function interNodeTls(): string {
 
 /** Debian orders the broker after the socket alone: at a shutdown epmd ends first, and `rabbitmqctl stop` finds no node. */
 export const AFTER_EPMD = { After: 'epmd.service' } as const;
+
+/** For `[Service]`; nothing while Debian's limits suffice. Every socket is also one of Erlang's ports (rabbitmq-env). */
+export function raisedLimits({ cluster }: HostContext): OptionTable {
+  const files = serviceLimits(cluster).brokerFiles;
+  return files > OPEN_FILES ? { LimitNOFILE: files, Environment: `ERL_MAX_PORTS=${files}` } : {};
+}
 
 /** epmd listens where it is told only when its socket says so; 4369 on every address is Debian's default. */
 export function epmdSocket(ctx: HostContext): ConfigTree {

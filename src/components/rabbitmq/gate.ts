@@ -4,13 +4,12 @@
 // alone. Two of them at a time find each other, count as members again, and their old group takes over the coordinator of all
 // streams: services stop hearing each other (seen with 4.0.5). So such a member does not start; `recover` sets its data aside.
 // Sources: rabbit_mnesia, check_cluster_consistency; rabbit_stream_coordinator.
-import type { ConfigTree } from '../../formats/config-tree.ts';
 import type { HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { sh } from '../../remote/shell.ts';
-import { configFile } from '../../resources/config-file.ts';
 import { file } from '../../resources/file.ts';
-import { AFTER_EPMD, nodeName } from './config.ts';
+import { limitDropIn } from '../shared/limit-drop-in.ts';
+import { AFTER_EPMD, nodeName, raisedLimits } from './config.ts';
 
 const SCRIPT = '/usr/local/lib/hastack/rabbitmq-gate';
 /** For two questions to all of them. One that is off does not answer. */
@@ -18,16 +17,14 @@ const PATIENCE_SECONDS = 16;
 /** Exit status of the question, unlike those of Erlang and timeout. */
 const FORGOTTEN = 42;
 
-const DROP_IN: ConfigTree = { Unit: AFTER_EPMD, Service: { ExecStartPre: SCRIPT } };
-
 export function gateResources(ctx: HostContext): readonly Resource[] {
+  const limits = raisedLimits(ctx);
   return [
     file({ path: SCRIPT, content: gateScript(ctx), mode: '0755' }),
-    configFile(ctx, {
-      path: '/etc/systemd/system/rabbitmq-server.service.d/hastack.conf',
-      overrideAs: 'rabbitmq-server.service',
-      format: 'systemd',
-      tree: DROP_IN,
+    limitDropIn(ctx, {
+      unit: 'rabbitmq-server',
+      tree: { Unit: AFTER_EPMD, Service: { ExecStartPre: SCRIPT, ...limits } },
+      isRaised: Object.keys(limits).length > 0,
     }),
   ];
 }

@@ -4,19 +4,19 @@ import type { OptionTable } from '../../formats/config-tree.ts';
 import type { ClusterContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
 import { database, databaseUser } from '../../resources/mariadb.ts';
-import { MAX_CONNECTIONS } from '../oslo/database.ts';
 import { CA_FILE, TLS_DIRECTORY } from '../oslo/sections.ts';
 import { secondSecret } from '../../model/rotation.ts';
+import { serviceLimits } from '../../model/service-load.ts';
 
 /** `certificate`: name of the one that clients are shown. */
-export function serverOptions(certificate: string): OptionTable {
+export function serverOptions({ cluster }: Pick<ClusterContext, 'cluster'>, certificate: string): OptionTable {
   return {
     // An acknowledged commit is on disk, whatever loses power (decision 10).
     innodb_flush_log_at_trx_commit: 1,
     // OpenStack's services do not retry error 1020 (decision 10).
     innodb_snapshot_isolation: 'OFF',
     innodb_buffer_pool_size: '1G',
-    max_connections: MAX_CONNECTIONS,
+    max_connections: serviceLimits(cluster).database,
     // A balancer's many short checks must not block a host. Source: MariaDB manual, max_connect_errors.
     max_connect_errors: 1_000_000,
     skip_name_resolve: 'ON',

@@ -81,7 +81,7 @@ export function memoryBudget(cluster: Cluster, { name, roles }: Host): MemoryBud
 }
 
 function serviceMiB(cluster: Cluster, host: string, service: string): number {
-  if (service === 'memcached') return memcachedMiB(cluster);
+  if (service === 'memcached') return memcachedMiB(cluster, host);
   if (service === 'valkey') return VALKEY_HEADROOM * valkeyMiB(cluster);
   const { fixed = 0, perWorker = 0 } = SERVICES[service] ?? {};
   const cache = service === 'galera' || service === 'mariadb' ? bufferPoolMiB(cluster, host) : 0;

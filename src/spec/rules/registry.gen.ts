@@ -5,6 +5,7 @@ import alertsUnheard from './alerts-unheard.ts';
 import amphora from './amphora.ts';
 import backups from './backups.ts';
 import bmcSystem from './bmc-system.ts';
+import capacity from './capacity.ts';
 import centralLogs from './central-logs.ts';
 import cephStorage from './ceph-storage.ts';
 import certificateWithoutKey from './certificate-without-key.ts';
@@ -86,6 +87,7 @@ export const SPEC_RULES = [
   amphora,
   backups,
   bmcSystem,
+  capacity,
   centralLogs,
   cephStorage,
   certificateWithoutKey,
@@ -168,6 +170,7 @@ export type SpecRuleFile =
   | 'amphora'
   | 'backups'
   | 'bmc-system'
+  | 'capacity'
   | 'central-logs'
   | 'ceph-storage'
   | 'certificate-without-key'

@@ -7,7 +7,7 @@ const BUFFER_POOL = 'https://mariadb.com/kb/en/innodb-buffer-pool/';
 
 export default service({
   title: 'MariaDB Galera',
-  files: ['my.cnf'],
+  files: ['my.cnf', 'mariadb.service'],
   atVip: true,
   options: {
     gcache: value.size
