@@ -148,19 +148,20 @@ class Job:
         inventory = subjects, _, unmatched = take_inventory(self.cloud, self.settings.projects)
         self.errors += [f"backups.projects: no project matches {pattern}" for pattern in unmatched]
         known = self.records.under("subject")
-        for gone in known.keys() - {each.id for each in subjects} - {CONTROL_PLANE}:
-            self.records.remove(f"subject/{gone}")
+        gone = known.keys() - {each.id for each in subjects} - {CONTROL_PLANE}
+        self.records.remove(*(f"subject/{uuid}" for uuid in gone))
+        changed = {}
         for each in subjects:
             record = known.get(each.id, {})
             values = dict(kind=each.kind, name=each.name, project=each.project["name"],
                           seen=record.get("seen", time.time()), notCovered=each.not_covered, provable=each.provable,
                           **({"error": None} if each.not_covered else {}),
                           **({} if each.provable else {"proofError": None}))
-            # Each statement costs a connection.
             if {**record, **values} != record:
-                self.records.update(f"subject/{each.id}", **values)
+                changed[f"subject/{each.id}"] = {**record, **values}
             if each.not_covered:
                 log(f"not covered: {label_of(each)}: {each.not_covered}")
+        self.records.replace(changed)
         return inventory
 
     def sweep(self, images: set[str]) -> None:

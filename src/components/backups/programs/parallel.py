@@ -1,13 +1,16 @@
 """Backs up several subjects at a time, but never two that read from one host or one volume."""
+import time
 from collections.abc import Callable
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 
 from cloud import Cloud
 from inventory import Subject, attached
 from repository import Repository
+from settings import log
 
 # Detached volumes take turns with each other.
 DETACHED = ""
+PROGRESS_SECONDS = 60
 
 
 def sources(cloud: Cloud) -> dict[str, list[str]]:
@@ -24,6 +27,7 @@ def in_parallel(subjects: list[Subject], needs: dict[str, list[str]], repository
 
     most, waiting = repository.settings.parallel, list(subjects)
     running: dict[Future[None], Subject] = {}
+    began = told = time.monotonic()
     try:
         with ThreadPoolExecutor(most) as pool:
             while waiting or running:
@@ -38,5 +42,8 @@ def in_parallel(subjects: list[Subject], needs: dict[str, list[str]], repository
                 for future in wait(running, return_when=FIRST_COMPLETED).done:
                     del running[future]
                     future.result()
+                if (left := len(waiting) + len(running)) and time.monotonic() - told >= PROGRESS_SECONDS:
+                    told, done = time.monotonic(), len(subjects) - left
+                    log(f"{done} of {len(subjects)} done, about {(told - began) * left / done // 60 + 1:.0f} min left")
     finally:
         repository.streams = 1

@@ -14,6 +14,8 @@ from settings import Failure, Json, Settings, log
 LEASE_SECONDS = 120
 # Longer than a failover of the database.
 RETRY_SECONDS = 45
+# Rows in one statement: each statement costs a connection.
+BATCH = 400
 
 TABLES = ["leases (name VARCHAR(64) PRIMARY KEY, holder VARCHAR(255) NOT NULL, ends BIGINT NOT NULL)",
           "records (name VARCHAR(128) PRIMARY KEY, value MEDIUMTEXT NOT NULL)"]
@@ -69,10 +71,16 @@ class Records:
         """Only the holder of the lease writes."""
         before = self.get(name)
         if {**before, **values} != before:
-            self.sql("REPLACE INTO records VALUES (%s, %s)", name, json.dumps({**before, **values}))
+            self.replace({name: {**before, **values}})
 
-    def remove(self, name: str) -> None:
-        self.sql("DELETE FROM records WHERE name = %s", name)
+    def replace(self, records: dict[str, Json]) -> None:
+        for names in batches(list(records)):
+            self.sql("REPLACE INTO records VALUES " + ", ".join(["(%s, %s)"] * len(names)),
+                     *(value for name in names for value in (name, json.dumps(records[name]))))
+
+    def remove(self, *names: str) -> None:
+        for some in batches(list(names)):
+            self.sql(f"DELETE FROM records WHERE name IN ({', '.join(['%s'] * len(some))})", *some)
 
     def holder(self, lane: str) -> str:
         rows = self.sql("SELECT holder FROM leases WHERE name = %s AND ends >= UNIX_TIMESTAMP()", lane)
@@ -110,3 +118,7 @@ class Records:
                 log(f"the lock of the {lane} was lost")
                 # Not an exception: clean-up might remove what the next holder has made.
                 os.kill(os.getpid(), signal.SIGKILL)
+
+
+def batches(names: list[str]) -> list[list[str]]:
+    return [names[start:start + BATCH] for start in range(0, len(names), BATCH)]

@@ -43,8 +43,9 @@ class InventoryTest(unittest.TestCase):
 
     def test_writes_only_the_records_that_change(self) -> None:
         self.job.inventory()
+        self.assertEqual((self.statements, len(self.job.records.under("subject"))), (4, 1200))
         server = next(iter(self.model.of("servers").values()))
         server["name"], self.statements = "renamed", 0
         self.job.inventory()
-        self.assertEqual(self.statements, 3)
+        self.assertEqual(self.statements, 2)
         self.assertEqual(self.job.records.get(f"subject/{server['id']}")["name"], "renamed")
