@@ -84,6 +84,8 @@ export class Progress {
       this.waiting = '';
     } else if (event.event === 'waiting') {
       this.waiting = event.what;
+    } else if (event.event === 'step-finished') {
+      this.waiting = '';
     }
   }
 

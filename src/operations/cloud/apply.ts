@@ -1,5 +1,6 @@
 // Carries out a plan: removals first, then kind by kind, several objects at a time. A removal that fails stops nothing else.
 // A creation or update that fails stops the later kinds, which may refer to it. The next run continues from there.
+import { timeLeft } from '../../lib/estimate.ts';
 import { grouped } from '../../lib/grouped.ts';
 import { limiter } from '../../lib/limit.ts';
 import { OBJECT_KINDS, REMOVED_IN_ORDER, changeName, isRemoval, kindOf } from '../../model/cloud-objects.ts';
@@ -15,6 +16,7 @@ import { reinstate, retire, whileEnabled } from './write-mark.ts';
 
 /** Services answer each request in a thread of their own, and have few. */
 const AT_ONCE = 6;
+const TELL_EVERY_MS = 5000;
 
 export interface Application {
   readonly making: Making;
@@ -74,9 +76,19 @@ async function applyKind(
   const { making, emit } = application;
   const started = making.clock.monotonic();
   const limit = limiter(AT_ONCE);
-  const results = await Promise.all(
-    changes.map(async (change) => limit(async () => ({ change, error: await attempt(application, change) }))),
-  );
+  let [done, told] = [0, started];
+  const counted = async (change: ObjectChange) => {
+    const error = await attempt(application, change);
+    const now = making.clock.monotonic();
+    if (++done < changes.length && now - told >= TELL_EVERY_MS) {
+      told = now;
+      const seconds = Math.round((now - started) / 1000);
+      const what = `cloud: ${kind}: ${done} of ${changes.length} done${timeLeft(done, changes.length, seconds)}`;
+      emit({ event: 'waiting', what, seconds });
+    }
+    return { change, error };
+  };
+  const results = await Promise.all(changes.map(async (change) => limit(async () => counted(change))));
   making.signal?.throwIfAborted();
   const failures = results.flatMap(({ change, error }) => (error === undefined ? [] : [{ change, error }]));
   const detail = [...grouped(results, ({ change }) => DONE[change.action])]

@@ -1,5 +1,6 @@
 // A host without running instances, and back in use. What cannot move is shut down when the operator wants that, and starts
 // again with the host. Done again it goes on where it was cut off.
+import { timeLeft } from '../../lib/estimate.ts';
 import { plural } from '../../lib/text.ts';
 import { HastackError } from '../../model/error.ts';
 import { enableComputeHost, listComputeHosts } from '../../openstack/compute-hosts.ts';
@@ -28,6 +29,7 @@ export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, 
   if (refusal !== null && !stopInstances) throw staying(host, 'the other hosts lack the capacity');
   if (machine.enabled) await desk.loggedIn(async (session) => enableComputeHost(session, machine, OUT_OF_USE));
   const reasons = new Map<string, string | undefined>();
+  const began = desk.clock.monotonic();
   let instances: readonly CloudInstance[];
   // One at a time: each takes all the bandwidth between the hosts. Listed anew, since owners start and delete instances meanwhile.
   for (;;) {
@@ -39,7 +41,8 @@ export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, 
     if (round.length === 0) break;
     const total = reasons.size + round.length;
     for (const instance of round) {
-      tell(`instance ${reasons.size + 1} of ${total} moves`);
+      const rest = timeLeft(reasons.size, total, (desk.clock.monotonic() - began) / 1000);
+      tell(`instance ${reasons.size + 1} of ${total} moves${rest}`);
       const move = async (): Promise<string | undefined> => moveAway(desk, host, instance);
       // A second attempt often succeeds.
       // oxlint-disable-next-line no-await-in-loop

@@ -2,6 +2,7 @@
 //   lock → wait for migrations under way → plan → confirm → migrate
 // It stores nothing: a run after a kill plans from where the instances are. After a migration that failed, the rest of the
 // plan no longer holds, so it plans again without that instance and asks again.
+import { timeLeft } from '../../lib/estimate.ts';
 import { checkReachable } from '../../engine/connect.ts';
 import type { Cluster } from '../../model/cluster.ts';
 import { HastackError } from '../../model/error.ts';
@@ -120,13 +121,15 @@ async function migrateAll(
   { moves }: RebalancePlan,
   instances: ReadonlyMap<string, CloudInstance>,
 ): Promise<number> {
+  const began = desk.clock.monotonic();
   for (const [index, move] of moves.entries()) {
     const { id, name, from, to } = move;
+    const rest = timeLeft(index, moves.length, (desk.clock.monotonic() - began) / 1000);
     emit({
       event: 'member-step',
       host: from,
       group: 'nova-compute',
-      does: `migrate ${name} to ${to} (${index + 1} of ${moves.length})`,
+      does: `migrate ${name} to ${to} (${index + 1} of ${moves.length}${rest})`,
     });
     // oxlint-disable-next-line no-await-in-loop
     const reason = await migrateOne(desk, move, instances.get(id));
