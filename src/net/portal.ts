@@ -20,6 +20,7 @@ export interface PortalLogin extends PortalAccess {
 
 export interface PortalVisit {
   desktops(): Promise<readonly Desktop[]>;
+  desktop(desktop: DesktopRef): Promise<Desktop>;
   screen(desktop: DesktopRef): Screen;
 }
 
@@ -45,6 +46,7 @@ export async function logInToPortal(login: PortalLogin, clock: Clock, signal?: A
       const { body } = await ask(PORTAL_ROUTES.desktops, { method: 'GET', headers });
       return (JSON.parse(body) as DesktopList).desktops;
     },
+    desktop: async (ref) => JSON.parse((await ask(desktopPath(ref), { method: 'GET', headers })).body) as Desktop,
     screen: (desktop) =>
       openScreen({ url: origin.replace(/^http/, 'ws') + desktopPath(desktop, 'screen'), headers, trust }),
   };

@@ -36,7 +36,7 @@ import {
   SPICE_PORT,
   apiProcesses,
 } from './names.ts';
-import { proxyUnit } from './proxy-unit.ts';
+import { proxyProgram, proxyUnit } from './proxy-unit.ts';
 import { spiceHealth, spiceUnit } from './spice.ts';
 
 const UNITS = [API, METADATA, CONDUCTOR, SCHEDULER, CONSOLE];
@@ -127,6 +127,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     dropIn(ctx, CONDUCTOR, workerUnit()),
     dropIn(ctx, SCHEDULER, workerUnit()),
     dropIn(ctx, CONSOLE, proxyUnit(CONSOLE)),
+    ...[CONSOLE, ...spice].map((name) => proxyProgram(name)),
     ...UNITS.map((name) => unit(name, { group: name })),
     ...spice.flatMap((name) => [dropIn(ctx, name, spiceUnit(ctx)), unit(name)]),
   ];

@@ -1,0 +1,104 @@
+// What an operator runs, timed, with each answer checked against the database.
+import { deepStrictEqual, ok } from 'node:assert';
+import { CONFIG, PROGRAMS } from '../../src/components/backups/layout.ts';
+import type { UsageReport } from '../../src/model/usage.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
+import { median } from '../lib/results.mjs';
+import { until } from './site.ts';
+import type { Site, Size } from './site.ts';
+
+type Check = (site: Site, stdout: string) => Promise<void> | void;
+
+const RUNS = 3;
+const CHECKS: Readonly<Record<string, Check>> = {
+  status: checkStatus,
+  // With --detailed-exitcode, any change fails it.
+  'plan --detailed-exitcode': () => undefined,
+  'apply --yes': checkApply,
+  usage: checkUsage,
+  doctor: checkDoctor,
+};
+
+export async function timeCommands(site: Site, size: Size): Promise<void> {
+  /* oxlint-disable no-await-in-loop */
+  for (const [command, check] of Object.entries(CHECKS)) {
+    const { peakMiB, stdout } = await site.hastack(`${command} --json`, { memory: true });
+    await check(site, stdout);
+    const times: number[] = [];
+    while (times.length < RUNS) times.push((await site.hastack(`${command} --json`)).seconds);
+    site.note(`${size.name}.${command.split(' ')[0]}`, { seconds: median(times), peakMiB });
+  }
+  /* oxlint-enable no-await-in-loop */
+}
+
+async function checkStatus(site: Site, stdout: string): Promise<void> {
+  const { healthy, checks } = JSON.parse(stdout) as Status;
+  ok(healthy);
+  const computes = new Set(checks.filter(({ component }) => component === 'nova-compute').map(({ host }) => host));
+  const known = await site.sql("SELECT host FROM nova.services WHERE deleted = 0 AND `binary` = 'nova-compute'");
+  deepStrictEqual([...computes].toSorted(), known);
+}
+
+function checkApply(_site: Site, stdout: string): void {
+  ok(!stdout.includes('"change-finished"'), 'apply changed something');
+}
+
+/** An instance counts from some time between its creation and its last launch. */
+async function checkUsage(site: Site, stdout: string): Promise<void> {
+  const { projects, total, recordedUntil } = JSON.parse(stdout) as UsageReport;
+  const [from, to] = [(JSON.parse(stdout) as UsageReport).from, recordedUntil].map((at) => Date.parse(at) / 1000);
+  const counted = `FROM nova.instances WHERE launched_at < FROM_UNIXTIME(${to})`;
+  const hoursSince = async (column: string): Promise<number> => {
+    const span = `LEAST(${to}, COALESCE(UNIX_TIMESTAMP(deleted_at), ${to})) - GREATEST(${from}, UNIX_TIMESTAMP(${column}))`;
+    return Number((await site.sql(`SELECT SUM(vcpus * (${span})) / 3600 ${counted}`))[0]);
+  };
+  const [least, most] = [await hoursSince('launched_at'), await hoursSince('created_at')];
+  ok(total.vcpuHours >= least - 0.01 && total.vcpuHours <= most + 0.01, `${total.vcpuHours} h, not ${least} to ${most}`);
+  deepStrictEqual(projects.map(({ id }) => id).toSorted(), await site.sql(`SELECT DISTINCT project_id ${counted}`));
+}
+
+function checkDoctor(_site: Site, stdout: string): void {
+  JSON.parse(stdout);
+}
+
+/** The first phase of a backup run, by itself: the fake hypervisor has no disks to copy. */
+export async function timeBackupPlanning(site: Site, size: Size): Promise<void> {
+  const program = `from pathlib import Path; import time; from job import Job; from records import Records; from settings import read_settings
+settings = read_settings(Path("${CONFIG}")); records = Records(settings); records.sql("DELETE FROM records WHERE name LIKE %s", "subject/%")
+began = time.time(); Job(settings, records, began).inventory(); print(time.time() - began)`;
+  const said = await site.on('ctl1', `cd ${PROGRAMS} && python3 -B - <<'END'\n${program}\nEND`, 1800);
+  const { stdout } = await site.hastack('backups status --json');
+  const { subjects } = JSON.parse(stdout) as { subjects: readonly { kind: string; id: string }[] };
+  const planned = subjects.filter(({ kind }) => kind === 'instance').map(({ id }) => id);
+  deepStrictEqual(planned.toSorted(), await site.instances());
+  site.note(`${size.name}.backups`, { seconds: Number(said.trim().split('\n').at(-1)) });
+}
+
+/** A course without instances. */
+export async function timeCourse(site: Site, size: Size): Promise<void> {
+  const at = ['cloud', 'courses', 'seminar'];
+  const counts = async (): Promise<readonly number[]> =>
+    Promise.all(
+      ['project', 'local_user'].map(async (table) => {
+        const rows = await site.sql(`SELECT name FROM keystone.${table} WHERE name LIKE 'seminar-%'`);
+        return rows.length;
+      }),
+    );
+  site.edit((spec) => spec.setIn(at, { students: size.students, until: '2099-07-31', users: { teacher: 'member' } }));
+  const created = await site.hastack('apply --cloud --yes --new-term seminar', { memory: true });
+  deepStrictEqual(await counts(), [size.students, size.students]);
+  site.note(`${size.name}.course`, { seconds: created.seconds, peakMiB: created.peakMiB });
+  site.edit((spec) => spec.deleteIn(at));
+  const ended = await site.hastack('apply --cloud --yes', { memory: true });
+  deepStrictEqual(await counts(), [0, 0]);
+  site.note(`${size.name}.end`, { seconds: ended.seconds, peakMiB: ended.peakMiB });
+}
+
+export async function healthy(site: Site): Promise<void> {
+  await until('the cluster is healthy', 20, async () =>
+    site.hastack('status').then(
+      () => true,
+      () => false,
+    ),
+  );
+}

@@ -1,0 +1,139 @@
+// The start of a lesson: the class logs in, the teacher starts all desktops in Chromium, and the edge's host loses power.
+import { deepStrictEqual } from 'node:assert';
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
+import { parse } from 'yaml';
+import { apiProcesses } from '../../src/components/nova/names.ts';
+import type { Lab } from '../../src/lab/context.ts';
+import { inLab } from '../../src/lab/namespace.ts';
+import { isOn, power } from '../../src/lab/power.ts';
+import type { Status } from '../../src/operations/status/flow.ts';
+import { apiOf } from '../../test/real/support/twin-cloud.ts';
+import { openBrowser, screenshot } from '../../test/support/chromium.ts';
+import { visit } from '../../test/support/portal-visitor.ts';
+import { healthy } from './commands.ts';
+import { COURSE } from './growth.ts';
+import { noteLoad, replicatedQueues } from './load.ts';
+import { CONTROLLERS, until } from './site.ts';
+import type { Site, Size } from './site.ts';
+import type { ClassState } from './students.ts';
+
+const ORIGIN = 'https://10.96.1.15';
+const DESKTOPS = "display_name = 'desk'";
+/** The fake hypervisor names a host that does not exist, and a path that Nova's proxy cannot follow. Its port is 6969. */
+const TO_QEMU = `CREATE OR REPLACE TRIGGER nova.to_qemu BEFORE INSERT ON nova.console_auth_tokens FOR EACH ROW
+SET NEW.host = '127.0.0.1', NEW.internal_access_path = NULL`;
+/** One beside each proxy. Its processor is stopped, so the picture does not change. */
+const QEMU = `cat >/etc/systemd/system/bench-screen.service <<END
+[Service]
+ExecStart=qemu-system-x86_64 -m 16 -S -nic none -vnc 127.0.0.1:1069,connections=1000
+[Install]
+WantedBy=multi-user.target
+END
+systemctl enable --now bench-screen`;
+
+export async function timeLesson(site: Site, size: Size): Promise<void> {
+  const lab = await site.lab();
+  await Promise.all(CONTROLLERS.map(async (host) => site.on(host, QEMU)));
+  await site.sql(TO_QEMU);
+  await warmUp(site, lab);
+  await stopDesktops(site, lab);
+  const queues = await replicatedQueues(site);
+  const { vips } = JSON.parse((await site.hastack('status --json')).stdout) as Status;
+  const edge = vips.find(({ name }) => name === 'desk')?.holder ?? '';
+  const users = await site.sql("SELECT name FROM keystone.local_user WHERE name REGEXP '^s[0-9]{3}$'");
+  const students = attend(lab, users);
+  try {
+    const teaching = await teach(site, lab, size);
+    const all = async (): Promise<boolean> => students.state().open === size.students;
+    const afterStart = await until('every screen is open', 30, all);
+    const first = students.state();
+    site.note(`${size.name}.lesson`, { ...teaching, seconds: teaching.startSeconds + afterStart, ...first });
+    await noteLoad(site, `${size.name}.screens`);
+    await power(lab, edge, 'off');
+    const noticed = await until('the screens are lost', 1, async () => students.state().open === 0);
+    const back = await until('every screen is back', 30, all);
+    site.note(`${size.name}.edge`, { seconds: noticed + back, attempts: students.state().attempts - first.attempts });
+  } finally {
+    students.leave();
+    if (!(await isOn(lab, edge))) await power(lab, edge, 'on');
+  }
+  await healthy(site);
+  deepStrictEqual((await site.instances(`${DESKTOPS} AND vm_state = 'active'`)).length, size.students);
+  const after = await replicatedQueues(site);
+  site.note(`${size.name}.queues`, { before: queues.length, after: after.length });
+  deepStrictEqual(
+    after.filter((queue) => !queues.includes(queue)),
+    [],
+  );
+}
+
+/** A worker of Nova's API declares its one reply queue at its first call. On a cloud in use, all of them have. */
+async function warmUp(site: Site, lab: Lab): Promise<void> {
+  const { admin } = await apiOf(lab);
+  const body = { remote_console: { protocol: 'vnc', type: 'novnc' } };
+  const ids = (await site.instances(`NOT ${DESKTOPS}`)).slice(0, 20);
+  await until("Nova's API workers have their queues", 5, async () => {
+    await Promise.all(
+      ids.map(async (id) =>
+        admin.request('compute', { method: 'POST', path: `/servers/${id}/remote-consoles`, version: '2.6', body }),
+      ),
+    );
+    const queues = (await replicatedQueues(site)).filter((queue) => queue.includes(':nova-api:'));
+    return queues.length >= CONTROLLERS.length * apiProcesses(lab.cluster);
+  });
+}
+
+async function stopDesktops(site: Site, lab: Lab): Promise<void> {
+  const { admin } = await apiOf(lab);
+  const running = async (): Promise<readonly string[]> => site.instances(`${DESKTOPS} AND vm_state = 'active'`);
+  for (const id of await running())
+    // oxlint-disable-next-line no-await-in-loop
+    await admin.request('compute', { method: 'POST', path: `/servers/${id}/action`, body: { 'os-stop': null } });
+  await until('the desktops are off', 10, async () => (await running()).length === 0);
+}
+
+function attend(lab: Lab, users: readonly string[]): { state(): ClassState; leave(): void } {
+  const jiti = resolve(import.meta.dirname, '../../node_modules/.bin/jiti');
+  const argv = [join(import.meta.dirname, 'students.ts'), ORIGIN, join(lab.stateDir, 'credentials'), ...users];
+  const [program, ...words] = inLab(lab.names, [jiti, ...argv]);
+  const child = spawn(program, words, { stdio: ['pipe', 'pipe', 'inherit'] });
+  let state: ClassState = { loggedIn: 0, refused: [], slowestLogInSeconds: 0, open: 0, opened: 0, attempts: 0 };
+  let lines = 0;
+  createInterface({ input: child.stdout }).on('line', (line) => {
+    state = JSON.parse(line) as ClassState;
+    if (++lines % 10 === 0) console.log(line);
+  });
+  return {
+    state: () => {
+      deepStrictEqual(state.refused, []);
+      return state;
+    },
+    leave: () => child.stdin.end(),
+  };
+}
+
+/** Seconds from her log-in to the first desktop of the class, and from Start all until Nova has started the last one. */
+async function teach(site: Site, lab: Lab, size: Size): Promise<{ classSeconds: number; startSeconds: number }> {
+  const passwords = parse(readFileSync(join(lab.stateDir, 'credentials', 'users.yaml'), 'utf8')) as Record<string, string>;
+  const browser = await openBrowser([], { netnsPath: lab.names.netnsPath, directory: site.directory });
+  try {
+    const teacher = await visit(browser, ORIGIN);
+    await teacher.logIn('teacher', passwords['Default/teacher'] ?? '');
+    const began = performance.now();
+    await teacher.page.locator('li .monitor').first().waitFor();
+    const classSeconds = (performance.now() - began) / 1000;
+    await teacher.press(new RegExp(`^Start all.*${COURSE}`));
+    const startSeconds = await until('all desktops run', 30, async () => {
+      const running = await site.instances(`${DESKTOPS} AND vm_state = 'active'`);
+      return running.length === size.students;
+    });
+    await screenshot(teacher.page, join(site.directory, `class-${size.name}.png`), 900);
+    deepStrictEqual(teacher.errors, []);
+    return { classSeconds, startSeconds };
+  } finally {
+    await browser.close();
+  }
+}

@@ -1,0 +1,86 @@
+// Debian's Rally against each variant of the settings in turn, on a cloud of its own (tuning.yaml).
+import { deepStrictEqual } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { memoryOf } from '../../src/lab/cgroup.ts';
+import { CA_FILE } from '../../src/components/oslo/sections.ts';
+import type { FileOverrides } from '../../src/model/cluster.ts';
+import { apiOf } from '../../test/real/support/twin-cloud.ts';
+import { Site } from './site.ts';
+import { VARIANTS } from './variants.ts';
+
+interface Workload {
+  readonly scenario: object;
+  readonly load_duration: number;
+  readonly total_iteration_count: number;
+  readonly failed_iteration_count: number;
+}
+
+const ROUNDS = 2;
+const CLIENT = 'mq1';
+const MESSAGING = { ctl1: "'nova-*' 'neutron-*'", cmp01: 'nova-compute' };
+/** A queue cannot change its type. */
+const DELETE_QUEUES = `rabbitmqctl -q eval '[rabbit_amqqueue:delete(Q, false, false, <<"bench">>) || Q <- rabbit_amqqueue:list()].' >/dev/null`;
+
+export async function compareSettings(campus: Site): Promise<void> {
+  const site = new Site(join(campus.directory, 'tuning'), 'tuning.yaml');
+  try {
+    await site.twins('up');
+    await site.hastack('apply --yes');
+    await installRally(site);
+    /* oxlint-disable no-await-in-loop */
+    for (let round = 1; round <= ROUNDS; round++)
+      for (const [variant, parts] of Object.entries(VARIANTS)) {
+        if (`rally.${round}.${variant}` in campus.figures()) continue;
+        await configure(site, parts);
+        campus.note(`rally.${round}.${variant}`, await runTask(site));
+      }
+    /* oxlint-enable no-await-in-loop */
+    await site.twins('down');
+  } finally {
+    await site.close();
+  }
+}
+
+async function installRally(site: Site): Promise<void> {
+  const { url, user, password } = (await apiOf(await site.lab())).login;
+  const domains = { user_domain_name: 'Default', project_domain_name: 'Default' };
+  const admin = { username: user, password, project_name: 'admin', ...domains };
+  const cloud = { openstack: { auth_url: url, https_cacert: CA_FILE, admin } };
+  await site.on(
+    CLIENT,
+    `set -e; export HOME=/root DEBIAN_FRONTEND=noninteractive; cd; umask 077
+command -v rally || { apt-get update -qq; apt-get install -y -qq --no-install-recommends rally python3-rally-openstack; }
+cat >cloud.json <<'END'\n${JSON.stringify(cloud)}\nEND
+cat >task.yaml <<'END'\n${readFileSync(join(import.meta.dirname, 'rally-task.j2'), 'utf8')}END
+rally db recreate && rally deployment create --file cloud.json --name bench`,
+    900,
+  );
+}
+
+async function configure(site: Site, parts: readonly FileOverrides[]): Promise<void> {
+  site.edit((spec) => {
+    spec.set('lab', spec.createNode({}));
+    for (const [file, sections] of parts.flatMap((part) => Object.entries(part)))
+      for (const [section, options] of Object.entries(sections))
+        for (const [option, value] of Object.entries(options)) spec.setIn(['lab', 'config', file, section, option], value);
+  });
+  await Promise.all(Object.entries(MESSAGING).map(async ([host, units]) => site.on(host, `systemctl stop ${units}`)));
+  await site.on('mq1', DELETE_QUEUES);
+  await site.hastack('apply --yes');
+}
+
+/** Iterations per second of the second run: the first one loads code and fills caches in every worker. */
+async function runTask(site: Site): Promise<object> {
+  const run = `set -e; export HOME=/root; cd; rally task start task.yaml >rally.log 2>&1 || { tail -n 40 rally.log; exit 1; }
+rally task report --json --out report.json >/dev/null; cat report.json`;
+  await site.on(CLIENT, run.replace('task.yaml', `task.yaml --task-args '{"warmUp": true}'`), 1800);
+  const { tasks } = JSON.parse(await site.on(CLIENT, run, 1800)) as {
+    tasks: readonly { subtasks: readonly { workloads: readonly Workload[] }[] }[];
+  };
+  const workloads = tasks.flatMap(({ subtasks }) => subtasks).flatMap((subtask) => subtask.workloads);
+  deepStrictEqual(workloads.length, 2);
+  const [tokens, boots] = workloads.map((each) => (each.total_iteration_count - each.failed_iteration_count) / each.load_duration);
+  const errors = workloads.reduce((sum, each) => sum + each.failed_iteration_count, 0);
+  return { tokens, boots, errors, memoryMiB: await memoryOf((await site.lab()).names.cgroup, 'ctl1') };
+}
