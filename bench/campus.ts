@@ -48,7 +48,9 @@ const site = new Site(values.directory);
 const finishedFile = join(site.directory, 'finished');
 const finished = existsSync(finishedFile) ? readFileSync(finishedFile, 'utf8').split('\n') : [];
 try {
-  for (const name of positionals.length > 0 ? positionals : [...known.keys()].filter((each) => !finished.includes(each))) {
+  for (const name of positionals.length > 0
+    ? positionals
+    : [...known.keys()].filter((each) => !finished.includes(each))) {
     console.log(`${new Date().toISOString()} ${name}`);
     // oxlint-disable-next-line no-await-in-loop
     await known.get(name)?.(site);

@@ -33,6 +33,8 @@ config:
   # Without guests these agents have no work, and on 30 hosts they would take 9 GiB.
   neutron-ovn-metadata-agent.service: &idle { Service: { ExecStart: ['', /usr/bin/sleep infinity], Type: simple } }
   ceilometer-agent-compute.service: *idle
+# Two controllers may have all screens.
+lab: { memory: 8G }
 backups:
   repository: rest:http://10.96.1.20:8000/cloud
   key: backups.key

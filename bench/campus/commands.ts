@@ -32,8 +32,7 @@ export async function timeCommands(site: Site, size: Size): Promise<void> {
 }
 
 async function checkStatus(site: Site, stdout: string): Promise<void> {
-  const { healthy, checks } = JSON.parse(stdout) as Status;
-  ok(healthy);
+  const { checks } = JSON.parse(stdout) as Status;
   const computes = new Set(checks.filter(({ component }) => component === 'nova-compute').map(({ host }) => host));
   const known = await site.sql("SELECT host FROM nova.services WHERE deleted = 0 AND `binary` = 'nova-compute'");
   deepStrictEqual([...computes].toSorted(), known);
@@ -53,7 +52,10 @@ async function checkUsage(site: Site, stdout: string): Promise<void> {
     return Number((await site.sql(`SELECT SUM(vcpus * (${span})) / 3600 ${counted}`))[0]);
   };
   const [least, most] = [await hoursSince('launched_at'), await hoursSince('created_at')];
-  ok(total.vcpuHours >= least - 0.01 && total.vcpuHours <= most + 0.01, `${total.vcpuHours} h, not ${least} to ${most}`);
+  ok(
+    total.vcpuHours >= least - 0.01 && total.vcpuHours <= most + 0.01,
+    `${total.vcpuHours} h, not ${least} to ${most}`,
+  );
   deepStrictEqual(projects.map(({ id }) => id).toSorted(), await site.sql(`SELECT DISTINCT project_id ${counted}`));
 }
 

@@ -12,7 +12,8 @@ export async function timeEvacuation(site: Site, size: Size): Promise<void> {
   const among = `uuid IN ('${lost.join("', '")}')`;
   const [last = '0'] = await site.sql('SELECT COALESCE(MAX(id), 0) FROM nova.migrations');
   const moved = async (): Promise<number> =>
-    (await site.instances(`${among} AND host != '${CROWDED.host}' AND vm_state = 'active' AND task_state IS NULL`)).length;
+    (await site.instances(`${among} AND host != '${CROWDED.host}' AND vm_state = 'active' AND task_state IS NULL`))
+      .length;
   await power(lab, CROWDED.host, 'off');
   const firstSeconds = await until('the first instance is evacuated', 10, async () => (await moved()) > 0);
   const rest = await until('all instances are evacuated', 30, async () => (await moved()) === lost.length);

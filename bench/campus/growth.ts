@@ -51,8 +51,15 @@ export async function addInstances(site: Site, size: Size): Promise<void> {
   /* oxlint-disable no-await-in-loop */
   for (let number = 1; number <= size.computes; number++) {
     const host = computeName(number);
-    const [here, missing] = [(await site.instances(`host = '${host}'`)).length, size.instances - (await site.instances()).length];
-    await boot(site, host, host === CROWDED.host ? CROWDED.instances - here : Math.ceil(missing / (size.computes - number + 1)));
+    const [here, missing] = [
+      (await site.instances(`host = '${host}'`)).length,
+      size.instances - (await site.instances()).length,
+    ];
+    await boot(
+      site,
+      host,
+      host === CROWDED.host ? CROWDED.instances - here : Math.ceil(missing / (size.computes - number + 1)),
+    );
   }
   /* oxlint-enable no-await-in-loop */
   deepStrictEqual((await site.instances("vm_state = 'active'")).length, size.instances);
@@ -64,7 +71,9 @@ async function boot(site: Site, host: string, count: number): Promise<void> {
   const [[imageRef], [flavorRef], [uuid], [project = '']] = await Promise.all([
     site.sql("SELECT id FROM glance.images WHERE name = 'blank' AND deleted = 0"),
     site.sql("SELECT flavorid FROM nova_api.flavors WHERE name = 'tiny'"),
-    site.sql("SELECT n.id FROM neutron.networks n JOIN keystone.project p ON p.id = BINARY n.project_id WHERE p.name = 'research'"),
+    site.sql(
+      "SELECT n.id FROM neutron.networks n JOIN keystone.project p ON p.id = BINARY n.project_id WHERE p.name = 'research'",
+    ),
     site.sql("SELECT id FROM keystone.project WHERE name = 'research'"),
   ]);
   const session = await openSession(client, { ...login, project: { id: project } });
@@ -73,8 +82,11 @@ async function boot(site: Site, host: string, count: number): Promise<void> {
     const [batch, before] = [Math.min(left, BATCH), (await site.instances()).length];
     const server = { name: `job${before}`, imageRef, flavorRef, networks: [{ uuid }], min_count: batch, host };
     await session.request('compute', { method: 'POST', path: '/servers', version: '2.90', body: { server } });
-    const isBuilt = async (): Promise<boolean> => (await site.instances("vm_state != 'building'")).length >= before + batch;
-    console.log(`${before + batch} instances, after ${(await until('the instances are built', 15, isBuilt)).toFixed(0)} s`);
+    const isBuilt = async (): Promise<boolean> =>
+      (await site.instances("vm_state != 'building'")).length >= before + batch;
+    console.log(
+      `${before + batch} instances, after ${(await until('the instances are built', 15, isBuilt)).toFixed(0)} s`,
+    );
   }
   /* oxlint-enable no-await-in-loop */
 }

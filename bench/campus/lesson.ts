@@ -117,7 +117,10 @@ function attend(lab: Lab, users: readonly string[]): { state(): ClassState; leav
 
 /** Seconds from her log-in to the first desktop of the class, and from Start all until Nova has started the last one. */
 async function teach(site: Site, lab: Lab, size: Size): Promise<{ classSeconds: number; startSeconds: number }> {
-  const passwords = parse(readFileSync(join(lab.stateDir, 'credentials', 'users.yaml'), 'utf8')) as Record<string, string>;
+  const passwords = parse(readFileSync(join(lab.stateDir, 'credentials', 'users.yaml'), 'utf8')) as Record<
+    string,
+    string
+  >;
   const browser = await openBrowser([], { netnsPath: lab.names.netnsPath, directory: site.directory });
   try {
     const teacher = await visit(browser, ORIGIN);

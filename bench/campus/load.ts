@@ -32,7 +32,10 @@ export async function noteLoad(site: Site, name: string): Promise<void> {
 /** Quorum queues and streams, sorted. */
 export async function replicatedQueues(site: Site): Promise<readonly string[]> {
   const list = `for vhost in $(rabbitmqctl -q --no-table-headers list_vhosts); do rabbitmqctl -q --no-table-headers list_queues -p "$vhost" name type; done`;
-  return (await site.on('ctl1', list)).split('\n').filter((line) => /\t(quorum|stream)$/.test(line)).toSorted();
+  return (await site.on('ctl1', list))
+    .split('\n')
+    .filter((line) => /\t(quorum|stream)$/.test(line))
+    .toSorted();
 }
 
 function sum(values: readonly number[]): number {

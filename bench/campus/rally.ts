@@ -63,7 +63,8 @@ async function configure(site: Site, parts: readonly FileOverrides[]): Promise<v
     spec.set('lab', spec.createNode({}));
     for (const [file, sections] of parts.flatMap((part) => Object.entries(part)))
       for (const [section, options] of Object.entries(sections))
-        for (const [option, value] of Object.entries(options)) spec.setIn(['lab', 'config', file, section, option], value);
+        for (const [option, value] of Object.entries(options))
+          spec.setIn(['lab', 'config', file, section, option], value);
   });
   await Promise.all(Object.entries(MESSAGING).map(async ([host, units]) => site.on(host, `systemctl stop ${units}`)));
   await site.on('mq1', DELETE_QUEUES);
@@ -80,7 +81,9 @@ rally task report --json --out report.json >/dev/null; cat report.json`;
   };
   const workloads = tasks.flatMap(({ subtasks }) => subtasks).flatMap((subtask) => subtask.workloads);
   deepStrictEqual(workloads.length, 2);
-  const [tokens, boots] = workloads.map((each) => (each.total_iteration_count - each.failed_iteration_count) / each.load_duration);
+  const [tokens, boots] = workloads.map(
+    (each) => (each.total_iteration_count - each.failed_iteration_count) / each.load_duration,
+  );
   const errors = workloads.reduce((sum, each) => sum + each.failed_iteration_count, 0);
   return { tokens, boots, errors, memoryMiB: await memoryOf((await site.lab()).names.cgroup, 'ctl1') };
 }

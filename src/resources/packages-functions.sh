@@ -46,9 +46,15 @@ lists_are_fresh() {
   [ -z "$(find /etc/apt/sources.list /etc/apt/sources.list.d /etc/apt/keyrings -newer /var/lib/apt/lists/partial 2>/dev/null)" ]
 }
 
+# apt-cacher-ng answers 503 when many hosts ask for one file in the same second, and apt's own retries are in step.
+update_again() {
+  case "$out" in *' 503 '*) sleep "$(shuf -i 1-5 -n 1)" ;; *) return 1 ;; esac
+  patiently $apt update
+}
+
 update_lists() {
   updated=yes
-  patiently $apt update || fail
+  patiently $apt update || update_again || update_again || fail
 }
 
 install() {
