@@ -29,13 +29,13 @@ export class Drains {
   }
 
   async plan(host: string): Promise<DrainPlan> {
-    return planOf(this.#cluster, host, await lookAtCloud(this.#desk));
+    return planOf(this.#cluster, host, await lookAtCloud(this.#desk, host));
   }
 
   /** Resolves when it has begun. */
   async begin(host: string): Promise<void> {
     if (this.#running.get(host)?.ended === false) throw refused(`${host} is being drained already`);
-    const look = await lookAtCloud(this.#desk);
+    const look = await lookAtCloud(this.#desk, host);
     const machine = machineOf(look, host);
     const { moving, refusal, cpuWarning } = compatibleMoves(this.#cluster, host, look);
     if (refusal !== null)
@@ -49,7 +49,7 @@ export class Drains {
 
   /** New instances may be put there again; those that moved stay where they are. */
   async end(host: string): Promise<void> {
-    const machine = machineOf(await lookAtCloud(this.#desk), host);
+    const machine = machineOf(await lookAtCloud(this.#desk, host), host);
     await this.#desk.loggedIn(async (session) => enableComputeHost(session, machine));
     this.#running.delete(host);
   }

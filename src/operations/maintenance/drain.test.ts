@@ -61,7 +61,8 @@ function nova(guests: readonly Guest[], targets: readonly Target[] = [{}]) {
     if (guest && words.has('action')) return act(guest, body as object);
     if (guest) return { server: serverOf(guest), migrations: guest.record ? [{ ...guest.record }] : [] };
     const host = hosts.find(({ id }) => words.has(id));
-    if (host) return { total: 8192, reserved: host.reserved ?? 0, allocation_ratio: host.ratio ?? 1, usages: {} };
+    if (host && words.has('resource_providers'))
+      return { total: 8192, reserved: host.reserved ?? 0, allocation_ratio: host.ratio ?? 1, usages: {} };
     const now = hosts.map((each) =>
       clock.monotonic() < start + (each.upAt ?? 0) * MINUTE ? { ...each, state: 'down' } : each,
     );

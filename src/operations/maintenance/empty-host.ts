@@ -4,7 +4,7 @@ import { timeLeft } from '../../lib/estimate.ts';
 import { plural } from '../../lib/text.ts';
 import { HastackError } from '../../model/error.ts';
 import { enableComputeHost, listComputeHosts } from '../../openstack/compute-hosts.ts';
-import { listInstances } from '../../openstack/instances.ts';
+import { listInstancesOn } from '../../openstack/instances.ts';
 import type { CloudInstance } from '../../openstack/instances.ts';
 import { destinationWaiter } from './destinations.ts';
 import { isBusy } from './instance-states.ts';
@@ -22,7 +22,7 @@ export interface Emptying {
 export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, tell }: Emptying): Promise<string> {
   const awaitDestinations = destinationWaiter(desk, host, tell);
   await awaitDestinations();
-  const look = await lookAtCloud(desk);
+  const look = await lookAtCloud(desk, host);
   const machine = look.machines.find(({ name }) => name === host);
   if (machine === undefined) return 'it runs none';
   const { refusal } = movesFrom(host, look);
@@ -34,7 +34,7 @@ export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, 
   // One at a time: each takes all the bandwidth between the hosts. Listed anew, since owners start and delete instances meanwhile.
   for (;;) {
     // oxlint-disable-next-line no-await-in-loop
-    instances = await desk.loggedIn(listInstances);
+    instances = await desk.loggedIn(async (session) => listInstancesOn(session, host));
     const round = leaving(host, instances).filter(
       (each) => !reasons.has(each.id) && (refusal !== 'alone' || isBusy(each)),
     );
@@ -57,7 +57,7 @@ export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, 
     );
   requireStoppable(host, left);
   if (left.length > 0) await stopWith(desk, host, left);
-  const moved = instances.filter((each) => reasons.has(each.id) && each.host !== host).length;
+  const moved = reasons.size - instances.filter(({ id }) => reasons.has(id)).length;
   return `${moved} moved${left.length === 0 ? '' : `, ${left.length} shut down`}`;
 }
 

@@ -141,7 +141,9 @@ export async function planMaintenance(
   desk: Pick<CloudDesk, 'loggedIn'> | undefined,
 ): Promise<readonly HostPlan[]> {
   const look =
-    desk === undefined ? { machines: [], instances: [], freeMiB: new Map<string, number>() } : await lookAtCloud(desk);
+    desk === undefined
+      ? { machines: [], instances: [], freeMiB: new Map<string, number>() }
+      : await lookAtCloud(desk, hosts.length === 1 ? hosts[0] : undefined);
   return hosts.map((host) => {
     const { moving, refusal, cpuWarning } = compatibleMoves(cluster, host, look);
     return {

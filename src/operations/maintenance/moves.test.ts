@@ -25,7 +25,7 @@ it("does not list the cloud's instances anew for each migration", async () => {
     groups: ids.map((id) => ({ name: `${id}-apart`, policy: 'anti-affinity', members: [id, `${id}-peer`] })),
   });
   const [outcome] = await Promise.all([emptyHost(nova.desk, 'cmp1', EMPTYING), nova.clock.advance(600_000)]);
-  expect([outcome, nova.spread(), nova.wholeLists]).toEqual(['6 moved', [0, 6, 6], 3]);
+  expect([outcome, nova.spread(), nova.wholeLists]).toEqual(['6 moved', [0, 6, 6], 0]);
 });
 
 it('lists only the instances of the host while it waits for them to stop', async () => {

@@ -40,9 +40,11 @@ export const OUT_OF_USE = 'maintenance, by hastack';
 
 export const POLL_MS = 2000;
 
-export async function lookAtCloud({ loggedIn }: Pick<CloudDesk, 'loggedIn'>): Promise<CloudLook> {
+/** With the instances of `host` only, if one is given: a list of all takes seconds in a large cloud. */
+export async function lookAtCloud({ loggedIn }: Pick<CloudDesk, 'loggedIn'>, host?: string): Promise<CloudLook> {
   return loggedIn(async (session) => {
-    const [machines, instances] = await Promise.all([listComputeHosts(session), listInstances(session)]);
+    const listed = host === undefined ? listInstances(session) : listInstancesOn(session, host);
+    const [machines, instances] = await Promise.all([listComputeHosts(session), listed]);
     return { machines, instances, freeMiB: await freeMemoryMiB(session, machines) };
   });
 }

@@ -29,8 +29,8 @@ export async function reviewInstances(
   desk: CloudDesk,
   { cluster, host, isOff }: Place,
 ): Promise<readonly CloudInstance[]> {
-  const look = await lookAtCloud(desk);
-  const own = look.instances.filter((each) => each.host === host);
+  const look = await lookAtCloud(desk, host);
+  const own = look.instances;
   if (isOff && own.length > 0)
     throw refused(`${host} is off and has ${names(own)}`, 'evacuate them (openstack server evacuate), or delete them');
   const open = await desk.loggedIn(async (session) => openMigrations(session, host));
