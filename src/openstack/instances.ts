@@ -69,6 +69,15 @@ export async function listInstancesOn(session: Session, host: string): Promise<r
   return servers.map(instanceOf).filter((each) => each.host === host);
 }
 
+/** Includes deleted ones, with the status DELETED. A change of an address alone does not count. */
+export async function listChangedInstances(
+  session: Session,
+  since: number,
+  signal?: AbortSignal,
+): Promise<readonly CloudInstance[]> {
+  return (await listServers(session, signal, `&changes-since=${new Date(since).toISOString()}`)).map(instanceOf);
+}
+
 export interface FlavoredInstance extends CloudInstance {
   /** Of its flavor, as they were when the instance was created. */
   readonly extraSpecs: Readonly<Record<string, string>>;

@@ -10,7 +10,7 @@ import { isStatus } from '../openstack/api-error.ts';
 import { listComputeHosts } from '../openstack/compute-hosts.ts';
 import type { ComputeHost } from '../openstack/compute-hosts.ts';
 import { freeMemoryMiB } from '../openstack/free-memory.ts';
-import { actOnInstance, listInstances, projectNames, screenOf } from '../openstack/instances.ts';
+import { actOnInstance, projectNames, screenOf } from '../openstack/instances.ts';
 import type { CloudInstance } from '../openstack/instances.ts';
 import { whoIs } from '../openstack/session.ts';
 import type { Session } from '../openstack/session.ts';
@@ -22,6 +22,7 @@ import { observe } from '../run/observation.ts';
 import type { RunInput } from '../run/run.ts';
 import type { Password, PasswordTrouble, Visitor } from './access.ts';
 import { KeptAnswer } from './kept-answer.ts';
+import { KnownInstances } from './known-instances.ts';
 
 export interface Machines {
   readonly found: readonly ComputeHost[];
@@ -53,6 +54,7 @@ export class Cloud {
   readonly #access: CloudAccess;
   readonly #clock: Clock;
   readonly #kept: KeptSession;
+  readonly #known: KnownInstances;
   readonly #instances: KeptAnswer<InstanceList>;
   readonly #capacity: KeptAnswer<Capacity>;
   readonly #machines: KeptAnswer<Machines>;
@@ -61,6 +63,7 @@ export class Cloud {
     this.#access = access;
     this.#clock = access.clock;
     this.#kept = new KeptSession(access);
+    this.#known = new KnownInstances(access.clock, access.signal);
     this.#instances = new KeptAnswer(access.clock, async (before) => this.#askInstances(before));
     this.#capacity = new KeptAnswer(access.clock, async () => this.#askCapacity());
     this.#machines = new KeptAnswer(access.clock, async (before) => this.#askMachines(before));
@@ -138,7 +141,7 @@ export class Cloud {
   async #askInstances(before: InstanceList | undefined): Promise<InstanceList> {
     try {
       const [listed, projects] = await this.loggedIn(async (session) =>
-        Promise.all([listInstances(session, this.#access.signal), projectNames(session, this.#access.signal)]),
+        Promise.all([this.#known.refreshed(session), projectNames(session, this.#access.signal)]),
       );
       const found = listed.map((each) => ({ ...each, project: projects.get(each.project) ?? each.project }));
       const instances = found.map((each) => ({
