@@ -13,6 +13,7 @@ import { addHosts, addInstances } from './campus/growth.ts';
 import { compareSettings } from './campus/rally.ts';
 import { SIZES, Site } from './campus/site.ts';
 import type { Size } from './campus/site.ts';
+import { series } from './lib/results.mjs';
 
 type Step = readonly [name: string, run: (site: Site) => Promise<unknown>];
 
@@ -34,6 +35,7 @@ const STEPS: readonly Step[] = [
   ),
   ['down', async (site) => site.twins('down')],
   ['rally', compareSettings],
+  ['record', async (site) => series('campus')({ kind: 'summary', figures: site.figures() })],
 ];
 
 const { values, positionals } = parseArgs({

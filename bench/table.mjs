@@ -5,6 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
+import { loadRows, rallyRows, timeRows } from './campus/tables.mjs';
 import { allLines, lastSeries, median } from './lib/results.mjs';
 
 const MARKED = /(?<=<!-- bench:(\w+) -->\n)[\s\S]*?(?=<!-- \/bench -->)/g;
@@ -19,9 +20,12 @@ const TABLES = {
   doctor: doctorTable,
   field: fieldTable,
   cloud: cloudTable,
+  campus: ([summary]) => [...figureTable(timeRows(summary.figures)), '', made(summary)],
+  load: ([{ figures }]) => figureTable(loadRows(figures)),
+  rally: ([{ figures }]) => figureTable(rallyRows(figures)),
 };
 /** Where the lines of a table are, when its file is called otherwise. */
-const FILES = { corpus: 'audit-corpus', programs: 'audit-programs', fuzz: 'audit-fuzz' };
+const FILES = { corpus: 'audit-corpus', programs: 'audit-programs', fuzz: 'audit-fuzz', load: 'campus', rally: 'campus' };
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { check: { type: 'boolean' } } });
 
@@ -300,6 +304,11 @@ function seconds(value) {
 
 function span(all) {
   return `${Math.min(...all).toFixed(2)} to ${Math.max(...all).toFixed(2)} s`;
+}
+
+/** The first column is text, the others are numbers. */
+function figureTable([head, ...rows]) {
+  return [head, head.map((_, column) => (column === 0 ? '---' : '--:')), ...rows].map(row);
 }
 
 function row(cells) {

@@ -107,7 +107,8 @@ async function watch(making: Making, id: string, { what, until }: Watch): Promis
   return waitUntil<RawInstance | undefined>({
     clock,
     deadlineMs: SETTLE_MS,
-    periodMs: 2000,
+    // Each look also costs Neutron two requests, and a course has several instances waiting for it.
+    periodMs: (waitedMs) => Math.min(10_000, Math.max(2000, waitedMs / 2)),
     what,
     hint: `see why: openstack server event list ${id}`,
     ...(signal && { signal }),

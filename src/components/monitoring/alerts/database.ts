@@ -49,7 +49,7 @@ const ANY: readonly Alert[] = [
     summary: '{{ $value | humanizePercentage }} of the connections to MariaDB on {{ $labels.host }} are in use',
     users: 'No impact yet. At max_connections, requests fail.',
     remedy:
-      'hastack doctor says who holds them. To raise the limit: config: { my.cnf: { mariadbd: { max_connections: 4000 } } }.',
+      'hastack doctor says who holds them. To raise the limit: config: { my.cnf: { mariadbd: { max_connections: 8192 } } }.',
     firedBy: 'lab shell ctl3 -- mariadb -e "SET GLOBAL max_connections = 10"',
   },
 ];
