@@ -213,7 +213,7 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the connections to MariaDB on {{ $labels.host }} are in use"
           users: No impact yet. At max_connections, requests fail.
-          remedy: "hastack doctor says who holds them. To raise the limit: config: { my.cnf: { mariadbd: { max_connections: 4000 } } }."
+          remedy: "hastack doctor says who holds them. To raise the limit: config: { my.cnf: { mariadbd: { max_connections: 8192 } } }."
           fired_by: lab shell ctl3 -- mariadb -e "SET GLOBAL max_connections = 10"
       - alert: DatabaseLastMember
         expr: max(mysql_global_status_wsrep_cluster_size) == 1 and max(mysql_global_status_wsrep_cluster_status) == 1
