@@ -33,9 +33,9 @@ const STEPS: readonly Step[] = [
   ...SIZES.flatMap((size) =>
     Object.entries(AT_EACH_SIZE).map(([name, run]): Step => [`${size.name}.${name}`, async (site) => run(site, size)]),
   ),
+  ['record', async (site) => series('campus')({ kind: 'summary', figures: site.figures() })],
   ['down', async (site) => site.twins('down')],
   ['rally', compareSettings],
-  ['record', async (site) => series('campus')({ kind: 'summary', figures: site.figures() })],
 ];
 
 const { values, positionals } = parseArgs({

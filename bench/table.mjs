@@ -22,10 +22,10 @@ const TABLES = {
   cloud: cloudTable,
   campus: ([summary]) => [...figureTable(timeRows(summary.figures)), '', made(summary)],
   load: ([{ figures }]) => figureTable(loadRows(figures)),
-  rally: ([{ figures }]) => figureTable(rallyRows(figures)),
+  rally: ([summary]) => [...figureTable(rallyRows(summary.figures)), '', made(summary)],
 };
 /** Where the lines of a table are, when its file is called otherwise. */
-const FILES = { corpus: 'audit-corpus', programs: 'audit-programs', fuzz: 'audit-fuzz', load: 'campus', rally: 'campus' };
+const FILES = { corpus: 'audit-corpus', programs: 'audit-programs', fuzz: 'audit-fuzz', load: 'campus' };
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { check: { type: 'boolean' } } });
 

@@ -1,6 +1,7 @@
 // What an operator runs, timed, with each answer checked against the database.
 import { deepStrictEqual, ok } from 'node:assert';
 import { CONFIG, PROGRAMS } from '../../src/components/backups/layout.ts';
+import type { LiveReport } from '../../src/doctor/live/problem.ts';
 import type { UsageReport } from '../../src/model/usage.ts';
 import type { Status } from '../../src/operations/status/flow.ts';
 import { median } from '../lib/results.mjs';
@@ -59,8 +60,15 @@ async function checkUsage(site: Site, stdout: string): Promise<void> {
   deepStrictEqual(projects.map(({ id }) => id).toSorted(), await site.sql(`SELECT DISTINCT project_id ${counted}`));
 }
 
-function checkDoctor(_site: Site, stdout: string): void {
-  JSON.parse(stdout);
+async function checkDoctor(site: Site, stdout: string): Promise<void> {
+  const { health, files } = JSON.parse(stdout) as { health: LiveReport; files: readonly { host: string }[] };
+  deepStrictEqual([health.healthy, health.problems], [true, []]);
+  const read = new Set(files.map(({ host }) => host));
+  const known = await site.sql('SELECT host FROM nova.services WHERE deleted = 0');
+  deepStrictEqual(
+    known.filter((host) => !read.has(host) || !health.hosts.includes(host)),
+    [],
+  );
 }
 
 /** The first phase of a backup run, by itself: the fake hypervisor has no disks to copy. */

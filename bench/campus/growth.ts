@@ -2,6 +2,7 @@
 // Each step does only what is missing.
 import { deepStrictEqual } from 'node:assert';
 import { openSession } from '../../src/openstack/session.ts';
+import type { Session } from '../../src/openstack/session.ts';
 import { apiOf } from '../../test/real/support/twin-cloud.ts';
 import { computeName, until } from './site.ts';
 import type { Site, Size } from './site.ts';
@@ -9,8 +10,9 @@ import type { Site, Size } from './site.ts';
 export const COURSE = 'algo';
 /** The instances of the host that `evacuation.ts` powers off. */
 export const CROWDED = { host: computeName(1), instances: 50 };
-/** Created by one request, and built at the same time. */
-const BATCH = 25;
+/** The next host's instances are requested when only so many are still being built. */
+const OVERLAP = 40;
+const PORTS_AT_ONCE = 25;
 
 export async function addHosts(site: Site, size: Size): Promise<void> {
   site.edit((spec) => {
@@ -21,8 +23,7 @@ export async function addHosts(site: Site, size: Size): Promise<void> {
     }
   });
   await site.twins('up');
-  const { seconds } = await site.hastack('apply --yes');
-  site.note(`${size.name}.deploy`, { seconds });
+  await site.hastack('apply --yes');
 }
 
 export async function addInstances(site: Site, size: Size): Promise<void> {
@@ -33,7 +34,6 @@ export async function addInstances(site: Site, size: Size): Promise<void> {
       quota: { instances: 2000, cores: 2000, ram: '1000G', ports: 2000 },
     });
   });
-  await site.hastack('apply --cloud --yes');
   site.edit((spec) =>
     spec.setIn(['cloud', 'courses', COURSE], {
       // Names, unlike numbers, keep their length when the course grows.
@@ -44,49 +44,54 @@ export async function addInstances(site: Site, size: Size): Promise<void> {
       instances: { desk: { image: 'blank', flavor: 'tiny', networks: ['lan'], desktop: true } },
     }),
   );
-  const before = (await site.instances()).length;
-  const { seconds } = await site.hastack('apply --cloud --yes');
-  const desktops = (await site.instances()).length - before;
-  if (desktops > 0) site.note(`${size.name}.desktops`, { seconds, desktops });
-  /* oxlint-disable no-await-in-loop */
-  for (let number = 1; number <= size.computes; number++) {
-    const host = computeName(number);
-    const [here, missing] = [
-      (await site.instances(`host = '${host}'`)).length,
-      size.instances - (await site.instances()).length,
-    ];
-    await boot(
-      site,
-      host,
-      host === CROWDED.host ? CROWDED.instances - here : Math.ceil(missing / (size.computes - number + 1)),
-    );
-  }
-  /* oxlint-enable no-await-in-loop */
+  await site.hastack('apply --cloud --yes');
+  await bootRest(site, size);
   deepStrictEqual((await site.instances("vm_state = 'active'")).length, size.instances);
 }
 
-/** Through Nova's API. On a given host: the fake ones are so large that the scheduler would not spread them. */
-async function boot(site: Site, host: string, count: number): Promise<void> {
+/** Through Nova's API, on given hosts: the fake ones are so large that the scheduler would not spread instances. */
+async function bootRest(site: Site, size: Size): Promise<void> {
   const { client, login } = await apiOf(await site.lab());
-  const [[imageRef], [flavorRef], [uuid], [project = '']] = await Promise.all([
+  const [[imageRef], [flavorRef], [project = '']] = await Promise.all([
     site.sql("SELECT id FROM glance.images WHERE name = 'blank' AND deleted = 0"),
     site.sql("SELECT flavorid FROM nova_api.flavors WHERE name = 'tiny'"),
-    site.sql(
-      "SELECT n.id FROM neutron.networks n JOIN keystone.project p ON p.id = BINARY n.project_id WHERE p.name = 'research'",
-    ),
     site.sql("SELECT id FROM keystone.project WHERE name = 'research'"),
   ]);
+  const [uuid] = await site.sql(`SELECT id FROM neutron.networks WHERE project_id = '${project}'`);
   const session = await openSession(client, { ...login, project: { id: project } });
+  await until('earlier instances are built', 15, async () => (await building(site)) === 0);
+  const placed = await site.instances('TRUE', 'host');
+  const hosts = Array.from({ length: size.computes }, (_, index) => computeName(index + 1));
+  const others = (size.instances - CROWDED.instances) / (hosts.length - 1);
+  let total = placed.length;
   /* oxlint-disable no-await-in-loop */
-  for (let left = count; left > 0; left -= BATCH) {
-    const [batch, before] = [Math.min(left, BATCH), (await site.instances()).length];
-    const server = { name: `job${before}`, imageRef, flavorRef, networks: [{ uuid }], min_count: batch, host };
+  for (const host of hosts) {
+    const wanted = host === CROWDED.host ? CROWDED.instances : Math.ceil(others);
+    const count = Math.min(wanted - placed.filter((each) => each === host).length, size.instances - total);
+    if (count <= 0) continue;
+    const networks = host === CROWDED.host ? [{ uuid }] : 'none';
+    const server = { name: `job${total}`, imageRef, flavorRef, networks, min_count: count, host };
     await session.request('compute', { method: 'POST', path: '/servers', version: '2.90', body: { server } });
-    const isBuilt = async (): Promise<boolean> =>
-      (await site.instances("vm_state != 'building'")).length >= before + batch;
-    console.log(
-      `${before + batch} instances, after ${(await until('the instances are built', 15, isBuilt)).toFixed(0)} s`,
-    );
+    total += count;
+    await until('the instances are built', 15, async () => (await building(site)) <= OVERLAP);
+    console.log(`${new Date().toISOString()} ${total} of ${size.instances} instances`);
   }
   /* oxlint-enable no-await-in-loop */
+  await until('all instances are built', 15, async () => (await building(site)) === 0);
+  await addPorts(site, session, uuid);
+}
+
+/** Nova takes twice as long to boot an instance with a port. One that only names its instance costs a list of them as much. */
+async function addPorts(site: Site, session: Session, network: string | undefined): Promise<void> {
+  const without = await site.instances('BINARY uuid NOT IN (SELECT device_id FROM neutron.ports)');
+  for (let first = 0; first < without.length; first += PORTS_AT_ONCE) {
+    const ports = without.slice(first, first + PORTS_AT_ONCE).map((id) => ({ network_id: network, device_id: id }));
+    // oxlint-disable-next-line no-await-in-loop
+    await session.request('network', { method: 'POST', path: '/ports', body: { ports } });
+  }
+}
+
+async function building(site: Site): Promise<number> {
+  const unscheduled = await site.sql('SELECT id FROM nova_api.build_requests');
+  return unscheduled.length + (await site.instances("vm_state = 'building'")).length;
 }

@@ -9,6 +9,7 @@ import { apiProcesses } from '../../src/components/nova/names.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import { inLab } from '../../src/lab/namespace.ts';
 import { isOn, power } from '../../src/lab/power.ts';
+import { limiter } from '../../src/lib/limit.ts';
 import type { Status } from '../../src/operations/status/flow.ts';
 import { apiOf } from '../../test/real/support/twin-cloud.ts';
 import { openBrowser, screenshot } from '../../test/support/chromium.ts';
@@ -34,6 +35,13 @@ WantedBy=multi-user.target
 END
 systemctl enable --now bench-screen`;
 
+/** Stopped for the lesson, whose screens need their memory. */
+const UNUSED: Readonly<Record<string, string>> = {
+  control: 'nova-api-metadata',
+  storage: 'glance-api gnocchi-api gnocchi-metricd ceilometer-agent-notification',
+  compute: 'libvirtd',
+};
+
 export async function timeLesson(site: Site, size: Size): Promise<void> {
   const lab = await site.lab();
   await Promise.all(CONTROLLERS.map(async (host) => site.on(host, QEMU)));
@@ -44,6 +52,8 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
   const { vips } = JSON.parse((await site.hastack('status --json')).stdout) as Status;
   const edge = vips.find(({ name }) => name === 'desk')?.holder ?? '';
   const users = await site.sql("SELECT name FROM keystone.local_user WHERE name REGEXP '^s[0-9]{3}$'");
+  await switchUnused(site, lab, 'stop');
+  await noteLoad(site, `${size.name}.class`);
   const students = attend(lab, users);
   try {
     const teaching = await teach(site, lab, size);
@@ -59,6 +69,7 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
   } finally {
     students.leave();
     if (!(await isOn(lab, edge))) await power(lab, edge, 'on');
+    await switchUnused(site, lab, 'start');
   }
   await healthy(site);
   deepStrictEqual((await site.instances(`${DESKTOPS} AND vm_state = 'active'`)).length, size.students);
@@ -86,12 +97,19 @@ async function warmUp(site: Site, lab: Lab): Promise<void> {
   });
 }
 
+async function switchUnused(site: Site, lab: Lab, action: 'start' | 'stop'): Promise<void> {
+  for (const { name, roles } of lab.cluster.hosts)
+    // oxlint-disable-next-line no-await-in-loop
+    await site.on(name, `systemctl --no-block ${action} ${roles.map((role) => UNUSED[role] ?? '').join(' ')}`);
+}
+
 async function stopDesktops(site: Site, lab: Lab): Promise<void> {
   const { admin } = await apiOf(lab);
   const running = async (): Promise<readonly string[]> => site.instances(`${DESKTOPS} AND vm_state = 'active'`);
-  for (const id of await running())
-    // oxlint-disable-next-line no-await-in-loop
-    await admin.request('compute', { method: 'POST', path: `/servers/${id}/action`, body: { 'os-stop': null } });
+  const [limit, stop] = [limiter(4), { method: 'POST', body: { 'os-stop': null } } as const];
+  await Promise.all(
+    (await running()).map(async (id) => limit(async () => admin.request('compute', { ...stop, path: `/servers/${id}/action` }))),
+  );
   await until('the desktops are off', 10, async () => (await running()).length === 0);
 }
 

@@ -6,6 +6,7 @@ import { memoryOf } from '../../src/lab/cgroup.ts';
 import { CA_FILE } from '../../src/components/oslo/sections.ts';
 import type { FileOverrides } from '../../src/model/cluster.ts';
 import { apiOf } from '../../test/real/support/twin-cloud.ts';
+import { series } from '../lib/results.mjs';
 import { Site } from './site.ts';
 import { VARIANTS } from './variants.ts';
 
@@ -31,11 +32,12 @@ export async function compareSettings(campus: Site): Promise<void> {
     /* oxlint-disable no-await-in-loop */
     for (let round = 1; round <= ROUNDS; round++)
       for (const [variant, parts] of Object.entries(VARIANTS)) {
-        if (`rally.${round}.${variant}` in campus.figures()) continue;
+        if (`${round}.${variant}` in site.figures()) continue;
         await configure(site, parts);
-        campus.note(`rally.${round}.${variant}`, await runTask(site));
+        site.note(`${round}.${variant}`, await runTask(site));
       }
     /* oxlint-enable no-await-in-loop */
+    series('rally')({ kind: 'summary', figures: site.figures() });
     await site.twins('down');
   } finally {
     await site.close();

@@ -24,9 +24,9 @@ const TIMES = [
 const STATES = [
   ['3 compute hosts', 'small.empty'],
   ['With 100 instances', 'small.idle'],
-  ['With 20 screens', 'small.screens'],
   ['30 compute hosts, 100 instances', 'large.empty'],
   ['With 1,000 instances', 'large.idle'],
+  ['Before the lesson, with its unused services stopped', 'large.class'],
   ['With 200 screens', 'large.screens'],
 ];
 
@@ -49,9 +49,9 @@ export function loadRows(figures) {
 }
 
 export function rallyRows(figures) {
-  const runs = Object.entries(figures).filter(([name]) => name.startsWith('rally.'));
-  const rows = [...new Set(runs.map(([name]) => name.split('.')[2]))].map((variant) => {
-    const own = runs.filter(([name]) => name.split('.')[2] === variant).map(([, figure]) => figure);
+  const runs = Object.entries(figures);
+  const rows = [...new Set(runs.map(([name]) => name.split('.')[1]))].map((variant) => {
+    const own = runs.filter(([name]) => name.split('.')[1] === variant).map(([, figure]) => figure);
     return [
       variant,
       own.map(({ tokens }) => tokens.toFixed(0)).join(', '),
