@@ -1,6 +1,7 @@
 # The campus benchmark's cloud. site.ts adds the compute hosts and the courses.
 cluster: bench-campus
 release: epoxy
+tuning: vdi
 networks:
   management: { cidr: 10.96.1.0/24, interface: eno1 }
   external:

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { HOST_MODEL } from '../../model/guest-cpu.ts';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
+import type { Setting } from './service.ts';
 import { FEW_PROCESSORS, LITTLE_MEMORY, WORKERS, purgeAfterDays, workers } from './shared.ts';
 
 const aggregate = z
@@ -91,6 +92,13 @@ export default service({
       why: 'desktops that start together spread over all of the best hosts',
       source: MANUAL,
     },
+    ...(['large', 'vdi'] as const).map((profile): Setting => ({
+      for: profile,
+      in: ['nova.conf', 'DEFAULT'],
+      set: { update_resources_interval: 300 },
+      why: "a compute host's audit asks Placement about each of its instances; the scheduler does not depend on it",
+      source: MANUAL,
+    })),
     {
       for: 'large',
       in: ['nova.conf', 'scheduler'],
