@@ -32,10 +32,11 @@ it('reads BFD, and pings only where it is up', () => {
   onTestFinished(() => rmSync(root, { recursive: true }));
   const map = (values: object): unknown => ['map', Object.entries(values)];
   const row = (peer: string, bfd: object): unknown => [map({ peer, mtu: '9000' }), map({ remote_ip: peer }), map(bfd)];
-  const up = ['good', 'narrow', 'no-icmp'].map((peer) => row(peer, { state: 'up' }));
+  const up = ['good', 'narrow', 'busy', 'no-icmp'].map((peer) => row(peer, { state: 'up' }));
   const programs = {
     'ovs-vsctl': `echo '${JSON.stringify({ data: [...up, row('cut', { state: 'down' }), row('no-port', {})] })}'`,
-    ping: 'case "$*" in *"-M do"*"-s 8972 good" | *"-s 56 narrow") ;; *) exit 1 ;; esac',
+    // The busy peer misses only the first ping.
+    ping: `case "$*" in *"-M do"*"-s 8972 good" | *"-s 56 narrow") ;; *busy) ! mkdir ${root}/asked ;; *) exit 1 ;; esac`,
   };
   for (const [name, text] of Object.entries(programs)) {
     writeFileSync(join(root, name), `#!/bin/sh\n${text}\n`);
@@ -43,7 +44,7 @@ it('reads BFD, and pings only where it is up', () => {
   }
   const script = check.read(switchHosts(ctx)[0] ?? '')?.text.replace('/run/openvswitch/db.sock', root);
   expect(runShell(`PATH=${root}:$PATH\n${script}`).stdout).toBe(
-    'good up\nnarrow mtu\nno-icmp up\ncut down\nno-port down\n',
+    'good up\nnarrow mtu\nbusy up\nno-icmp up\ncut down\nno-port down\n',
   );
 });
 

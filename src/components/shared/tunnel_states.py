@@ -23,8 +23,8 @@ def state(row: list[tuple[str, list[tuple[str, str]]]]) -> str:
         return f"{ids['peer']} down"
     address = options["remote_ip"]
     full = int(ids["mtu"]) - (48 if ":" in address else 28)
-    # Where ICMP is filtered, BFD alone decides.
-    is_too_small = not answers(address, full) and answers(address, 56)
+    # Where ICMP is filtered, BFD alone decides. The large ping is repeated: a busy peer may have missed the first.
+    is_too_small = not answers(address, full) and answers(address, 56) and not answers(address, full)
     return f"{ids['peer']} {'mtu' if is_too_small else 'up'}"
 
 
