@@ -1,6 +1,6 @@
 // Memory of one desktop portal by its number of open screens, with a real QEMU behind real websockify, and fake APIs.
 // At each size every viewer gets a whole picture and 20 changes of it. Needs a build (npm run build).
-//   npx jiti bench/portal.ts
+//   node bench/portal.ts
 // Exit 1: more than 150 MB with 40 screens, or the later screens cost more than twice as much as the earlier ones.
 import { readFileSync } from 'node:fs';
 import process from 'node:process';

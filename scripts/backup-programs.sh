@@ -31,6 +31,9 @@ run_in_image() {
     mount --rbind "$directory" "$root$directory"
   done
   mkdir -p "$root/run/lock"
+  # Debian's Node is too old for the sources.
+  touch "$root/usr/bin/node"
+  mount --bind "$(readlink -f "$(command -v node)")" "$root/usr/bin/node"
   echo "127.0.0.1 localhost $(uname -n)" >"$root/etc/hosts"
   SCRATCH=/var/tmp TMPDIR=/tmp PATH=/usr/sbin:/usr/bin unshare --root="$root" --wd="$testing" \
     python3 -W ignore -m unittest -v "$@"

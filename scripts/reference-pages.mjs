@@ -3,8 +3,6 @@
 //   node scripts/reference-pages.mjs
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { build } from 'rolldown';
 
 import { compileKnowledge } from './knowledge/compile.mjs';
 import { compilePrograms } from './programs/compile.mjs';
@@ -16,18 +14,11 @@ compilePrograms();
 await compilePortal();
 await compileKnowledge();
 const { SIGNATURES } = await import('#knowledge/signatures');
-const { RULE_FAMILIES } = await load('src/audit/rules/registry.gen.ts');
-const { rulePage, rulesIndex } = await load('src/audit/rule-page.ts');
-const { signaturePage, signaturesIndex } = await load('src/doctor/signature-page.ts');
+const { RULE_FAMILIES } = await import('../src/audit/rules/registry.gen.ts');
+const { rulePage, rulesIndex } = await import('../src/audit/rule-page.ts');
+const { signaturePage, signaturesIndex } = await import('../src/doctor/signature-page.ts');
 write('rules', RULE_FAMILIES.flat(), { page: rulePage, index: rulesIndex });
 write('signatures', SIGNATURES, { page: signaturePage, index: signaturesIndex });
-
-/** Node 20 does not import TypeScript. */
-async function load(input) {
-  const file = join(ROOT, 'build/reference-pages', `${input}.mjs`);
-  await build({ cwd: ROOT, input, platform: 'node', output: { file } });
-  return import(pathToFileURL(file).href);
-}
 
 function write(name, entries, { page, index }) {
   const folder = join(ROOT, 'docs/reference', name);

@@ -2,7 +2,8 @@
 import { deepStrictEqual } from 'node:assert';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
+import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { parse } from 'yaml';
 import { apiProcesses } from '../../src/components/nova/names.ts';
@@ -114,9 +115,8 @@ async function stopDesktops(site: Site, lab: Lab): Promise<void> {
 }
 
 function attend(lab: Lab, users: readonly string[]): { state(): ClassState; leave(): void } {
-  const jiti = resolve(import.meta.dirname, '../../node_modules/.bin/jiti');
   const argv = [join(import.meta.dirname, 'students.ts'), ORIGIN, join(lab.stateDir, 'credentials'), ...users];
-  const [program, ...words] = inLab(lab.names, [jiti, ...argv]);
+  const [program, ...words] = inLab(lab.names, [process.execPath, ...argv]);
   const child = spawn(program, words, { stdio: ['pipe', 'pipe', 'inherit'] });
   let state: ClassState = { loggedIn: 0, refused: [], slowestLogInSeconds: 0, open: 0, opened: 0, attempts: 0 };
   let lines = 0;

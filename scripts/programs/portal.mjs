@@ -6,13 +6,16 @@ import { rolldown } from 'rolldown';
 import { writeAtomically } from '../write-atomically.mjs';
 
 const ROOT = resolve(import.meta.dirname, '../..');
+/** The hosts have Debian 13's Node 20, which undici 8 does not support. */
+const ON_HOSTS = { transform: { target: 'node20.19' }, resolve: { alias: { undici: 'undici7' } } };
 
 /** Returns the source files that went in, for the list of licences. */
 export async function compilePortal() {
   // The hosts have noVNC from Debian, and ws works without its two native modules.
   const external = [/^\/novnc\//, 'bufferutil', 'utf-8-validate'];
   const page = await wrap('portal-page', { input: 'src/portal/page/main.ts', platform: 'browser', external }, 'esm');
-  return [...page, ...(await wrap('portal', { input: 'src/portal/main.ts', platform: 'node', external }, 'cjs'))];
+  const portal = { input: 'src/portal/main.ts', platform: 'node', external, ...ON_HOSTS };
+  return [...page, ...(await wrap('portal', portal, 'cjs'))];
 }
 
 async function wrap(name, from, format) {

@@ -1,6 +1,5 @@
 // The command line of scripts/tempest.mjs.
 import { parseArgs } from 'node:util';
-import { createJiti } from 'jiti';
 import { SETS } from './results.mjs';
 
 export const USAGE = `usage: npm run tempest -- --spec FILE --lab [OPTION...]
@@ -54,9 +53,8 @@ export async function readOptions() {
 }
 
 async function labOptions({ spec, image, guest }) {
-  const jiti = createJiti(import.meta.url);
-  const { adminCloudsFile, labOf } = await jiti.import('../../test/real/support/stock-client.ts');
-  const { guestImage } = await jiti.import('../../src/lab/guest-image.ts');
+  const { adminCloudsFile, labOf } = await import('../../test/real/support/stock-client.ts');
+  const { guestImage } = await import('../../src/lab/guest-image.ts');
   const lab = await labOf(spec);
   const own = (image ?? guest) === undefined ? { guest: await guestImage(lab), labGuest: true } : {};
   return { clouds: adminCloudsFile(lab), netns: lab.names.netnsPath, ...own };

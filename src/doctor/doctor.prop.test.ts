@@ -1,7 +1,7 @@
 // Fuzz: no reader and no scan throws or hangs, whatever it is given (2,000 cases each), and every count stays true.
 // The cases are real lines with pieces cut out, doubled, swapped and spoilt, and plain random text.
 import { SAMPLES } from '#knowledge/samples';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { diagnose } from './diagnose.ts';

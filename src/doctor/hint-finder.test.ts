@@ -1,5 +1,5 @@
 // The automaton finds what a plain search finds, in every line.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { HintFinder } from './hint-finder.ts';

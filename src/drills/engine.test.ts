@@ -1,9 +1,7 @@
 // The engine from end to end on this machine: a real probe process, a real server that is really frozen or
 // stopped, and hosts whose scripts act on that server. Only systemd and ssh are played.
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { sampleCluster } from '../../test/support/sample-cluster.ts';
 import { systemClock } from '../lib/system-clock.ts';
 import type { Cluster } from '../model/cluster.ts';
@@ -19,21 +17,9 @@ import { runDrills } from './engine.ts';
 import type { DrillRun } from './run-types.ts';
 import { fakeKeystone, type FakeKeystone } from './testing/fake-keystone.ts';
 
-let folder: string;
 let keystone: FakeKeystone;
 let scripts: string[];
 
-beforeAll(() => {
-  const root = join(import.meta.dirname, '../..');
-  // Beside the dependencies, so that the compiled program finds them.
-  folder = mkdtempSync(join(root, 'node_modules/.probe-test-'));
-  writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
-  const options = '--ignoreConfig --module nodenext --target es2023 --types node --skipLibCheck --rootDir src';
-  const main = 'src/drills/testing/probe-main.ts';
-  const args = [...options.split(' '), '--rewriteRelativeImportExtensions', '--outDir', folder, main];
-  execFileSync(join(root, 'node_modules/.bin/tsc'), args, { cwd: root, stdio: 'pipe' });
-}, 60_000);
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 beforeEach(async () => {
   keystone = await fakeKeystone();
   scripts = [];
@@ -91,7 +77,7 @@ function runOf(drills: readonly Drill[], changes: Partial<DrillRun> = {}): { run
     drills,
     transport,
     probes: {
-      command: [process.execPath, join(folder, 'drills/testing/probe-main.js')],
+      command: [process.execPath, join(import.meta.dirname, 'testing/probe-main.ts')],
       targets: {
         vantage: 'outside',
         trust: {},

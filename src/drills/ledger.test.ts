@@ -1,6 +1,6 @@
 // What the members hold against what was acknowledged; the scripts really run in a shell, with a client that plays.
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { DrillHosts } from './hosts.ts';
 import { missingNumbers, prepareLedger, readLedger } from './ledger.ts';

@@ -1,6 +1,6 @@
 // Properties of nextMove on a model of a group: whatever state it starts in, the moves keep quorum, respect the
 // limits of side-by-side work, end, and leave nothing for a second run.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nextMove } from './members.ts';
 import type { GroupShape, MemberView, Move } from './members.ts';

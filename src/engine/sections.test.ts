@@ -1,6 +1,6 @@
 // Composed scripts, run by a real shell.
 import { execFileSync, spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { batchSections, readSections } from './sections.ts';
 import type { Sections } from './sections.ts';

@@ -2,7 +2,7 @@
 // The cases are real-looking files with pieces cut out, doubled, swapped and spoilt, and plain random text.
 import process from 'node:process';
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { parseApacheConf } from './apache-conf-read.ts';

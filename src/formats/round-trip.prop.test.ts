@@ -1,7 +1,7 @@
 // What is written is read back as it was: parse(write(data)) = data, for every format that is both written and read.
 // Values are drawn from what each format can hold; for everything else a writer must refuse, never write a file
 // that means something else (the "or refuse" properties).
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { HastackError } from '../model/error.ts';

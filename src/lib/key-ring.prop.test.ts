@@ -1,6 +1,6 @@
 // Rotations that are cut off anywhere and begun again, while every host goes on signing: whatever was signed can be read
 // on every host for as long as it lives.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { newRing, rotateRing, settleRing } from './key-ring.ts';
 import type { KeyRing } from './key-ring.ts';

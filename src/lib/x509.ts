@@ -24,7 +24,6 @@ export interface LeafRequest {
 }
 
 export async function createCa(commonName: string, now: number): Promise<PemPair> {
-  x509.cryptoProvider.set(webcrypto as unknown as Parameters<typeof x509.cryptoProvider.set>[0]);
   const keys = await generateKeys();
   const certificate = await authority({ name: `CN=${commonName}`, publicKey: keys.publicKey }, keys.privateKey, now);
   return { certificate, key: await exportKey(keys.privateKey) };
@@ -35,7 +34,6 @@ export async function createCa(commonName: string, now: number): Promise<PemPair
  * has to get both at the same moment.
  */
 export async function renewCa(ca: PemPair, now: number): Promise<PemPair> {
-  x509.cryptoProvider.set(webcrypto as unknown as Parameters<typeof x509.cryptoProvider.set>[0]);
   const { subject, publicKey } = new x509.X509Certificate(ca.certificate);
   return { certificate: await authority({ name: subject, publicKey }, await importKey(ca.key), now), key: ca.key };
 }
@@ -64,7 +62,6 @@ async function authority(
 }
 
 export async function issueLeaf(ca: PemPair, request: LeafRequest, now: number): Promise<PemPair> {
-  x509.cryptoProvider.set(webcrypto as unknown as Parameters<typeof x509.cryptoProvider.set>[0]);
   const issuer = new x509.X509Certificate(ca.certificate);
   const signingKey = await importKey(ca.key);
   const keys = await generateKeys();

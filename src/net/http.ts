@@ -133,6 +133,8 @@ function tlsConnector(trust: HttpTrust): buildConnector.connector {
   const base = buildConnector({
     // The exchange's own deadline decides; this only bounds what nobody waits for any more.
     timeout: 30_000,
+    // With HTTP/2, all requests would share one connection, and hang together when a VIP moves.
+    allowH2: false,
     // With `ca` alone, Node would parse the certificates again for every connection.
     ...(trust.ca !== undefined && { secureContext: createSecureContext({ ca: trust.ca }) }),
     ...(trust.servername !== undefined && { servername: trust.servername }),

@@ -1,6 +1,6 @@
 // Properties over small random clusters: the fast evaluator, the counting of pairs and the cut sets against a second,
 // plain implementation; more failures never help; names do not matter.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isNothing, isWholeLoss } from './effect.ts';
 import type { RawEffect } from './effect.ts';

@@ -23,8 +23,7 @@ it('names the package of a missing program', async () => {
 });
 
 it('ends the program and its children when hastack is killed', { timeout: 60_000 }, async () => {
-  const script = `const { createJiti } = await import('jiti');
-    const { runTool } = await createJiti(process.cwd()).import(${JSON.stringify(join(import.meta.dirname, 'tool.ts'))});
+  const script = `const { runTool } = await import(${JSON.stringify(join(import.meta.dirname, 'tool.ts'))});
     await runTool(${JSON.stringify(PARENT_OF_SLEEP)}, { onLine: console.log });`;
   const child = spawn(process.execPath, ['--input-type=module', '-e', script]);
   const pid = String(await once(child.stdout, 'data')).trim();

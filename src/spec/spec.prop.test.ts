@@ -1,6 +1,6 @@
 // Properties of the whole room: names carry no meaning, and no text, however broken, ends in anything but findings
 // with positions.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkSpec, requireCoherent } from './check.ts';
 import { initText } from './init.ts';

@@ -3,8 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { systemRandom } from '../lib/system-random.ts';
@@ -21,22 +20,6 @@ beforeEach(() => {
   state = openStateDirectory(join(mkdtempSync(join(tmpdir(), 'hastack-store-')), 'campus'));
 });
 afterEach(() => rmSync(join(state.root, '..'), { recursive: true }));
-
-/** URL of a source file as plain JavaScript, for a process of its own. */
-function compiled(file: string): string {
-  const root = fileURLToPath(new URL('../../', import.meta.url));
-  const out = join(state.root, 'js');
-  const options =
-    '--module nodenext --target es2023 --types node --skipLibCheck --rewriteRelativeImportExtensions'.split(' ');
-  const result = spawnSync(
-    join(root, 'node_modules/.bin/tsc'),
-    [...options, '--ignoreConfig', '--rootDir', join(root, 'src'), '--outDir', out, join(root, 'src', file)],
-    { cwd: root },
-  );
-  expect(result.stdout.toString()).toBe('');
-  writeFileSync(join(out, 'package.json'), '{"type":"module"}');
-  return pathToFileURL(join(out, file.replace(/ts$/, 'js'))).href;
-}
 
 const open = (recipients: readonly string[] = []) => openSecrets({ ...state, recipients, random: systemRandom });
 
@@ -139,7 +122,7 @@ describe('journal', () => {
   test('survives kill -9 of its writer, with a torn last line', () => {
     const id = newRunId(clock.now(), systemRandom(3));
     const script = `
-      const { openJournal } = await import(${JSON.stringify(compiled('store/journal.ts'))});
+      const { openJournal } = await import(${JSON.stringify(new URL('journal.ts', import.meta.url).href)});
       const journal = openJournal(process.argv[1], process.argv[2], { now: () => 0 });
       for (let n = 0; n < 50; n += 1) journal.append({ event: 'note', message: String(n) });
       process.kill(process.pid, 'SIGKILL');`;

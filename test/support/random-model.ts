@@ -1,5 +1,5 @@
 // Small random clusters with random rules, for properties: every field of a rule that the evaluator knows occurs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sampleCluster } from './sample-cluster.ts';
 import { CAPABILITIES } from '../../src/model/capability.ts';
 import type { Cluster, Host, NetworkUse, Vip } from '../../src/model/cluster.ts';

@@ -1,4 +1,4 @@
 // Property tests try the same cases in every run, so that a commit that passed passes again. HASTACK_SEED tries others.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 fc.configureGlobal({ seed: Number(process.env['HASTACK_SEED'] ?? 1) });

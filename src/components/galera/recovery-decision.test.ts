@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../test/support/cases.ts';
 import { copyOf, parseEvidence } from './evidence.ts';
 import type { GaleraEvidence } from './evidence.ts';

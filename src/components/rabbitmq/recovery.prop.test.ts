@@ -1,6 +1,6 @@
 // Whatever state members are in, the decisions come to an end, and on the way no majority that serves is lost. Members
 // behave as RabbitMQ 4.0 does: rabbit_mnesia, check_cluster_consistency; rabbit_peer_discovery.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { HostView, RecoveryStep } from '../../model/recovery.ts';
 import type { BrokerEvidence } from './evidence.ts';

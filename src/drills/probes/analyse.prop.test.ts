@@ -1,5 +1,5 @@
 // The figures against a slow and obvious computation of the same definitions.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { analyse, percentile, timeline } from './analyse.ts';
 import type { Sample } from './sample.ts';

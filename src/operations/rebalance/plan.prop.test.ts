@@ -1,5 +1,5 @@
 // Properties of the planner on random clouds, from what Nova reports to the moves. Each move is replayed and judged here.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cases } from '../../../test/support/cases.ts';
 import { cloudCluster } from '../../../test/support/sample-cluster.ts';

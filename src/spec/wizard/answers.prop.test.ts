@@ -1,6 +1,6 @@
 // Whatever is typed at the questions: it is taken or refused with what to write, and what was taken makes a spec that
 // passes check with nothing above a note.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { cases } from '../../../test/support/cases.ts';
 import { checkSpec } from '../check.ts';

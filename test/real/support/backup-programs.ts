@@ -18,7 +18,6 @@ export const BENCH_PACKAGES = [
   'libvirt-clients',
   'libvirt-daemon-system',
   'mariadb-server',
-  'nodejs',
   'openssl',
   'python3-keystoneauth1',
   'python3-libnbd',

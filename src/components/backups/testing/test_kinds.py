@@ -38,7 +38,7 @@ class KindsTest(Bench):
         block = json.dumps({"repository": location, **{name: name for name in files}})
         example = (PROJECT / "examples/three-controllers.yaml").read_text()
         (given / "cluster.yaml").write_text(f"{example}\nbackups: {block}\n")
-        rendered = run(f"{PROJECT}/node_modules/.bin/jiti", "render-main.ts", f"{given}/cluster.yaml", seconds=600)
+        rendered = run("node", "render-main.ts", f"{given}/cluster.yaml", seconds=600)
         for file in json.loads(rendered.replace("/etc/hastack/backups", str(config))):
             Path(file["path"]).write_text(file["content"])
             Path(file["path"]).chmod(int(file["mode"], 8))
