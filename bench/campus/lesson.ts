@@ -109,7 +109,9 @@ async function stopDesktops(site: Site, lab: Lab): Promise<void> {
   const running = async (): Promise<readonly string[]> => site.instances(`${DESKTOPS} AND vm_state = 'active'`);
   const [limit, stop] = [limiter(4), { method: 'POST', body: { 'os-stop': null } } as const];
   await Promise.all(
-    (await running()).map(async (id) => limit(async () => admin.request('compute', { ...stop, path: `/servers/${id}/action` }))),
+    (await running()).map(async (id) =>
+      limit(async () => admin.request('compute', { ...stop, path: `/servers/${id}/action` })),
+    ),
   );
   await until('the desktops are off', 10, async () => (await running()).length === 0);
 }

@@ -29,9 +29,9 @@ describe('hoistGlobalFlags', () => {
     expect(hoistGlobalFlags(given)).toEqual(expected);
   });
 
-  it('loses and invents no word, and keeps what stands behind -- in its place', () => {
+  it('loses and invents no word, and keeps what stands behind -- in its place', async () => {
     const word = fc.constantFrom('--json', '--state', '--limit=x', '--', 'check', 'a', '-h', '--no-color');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word), (argv) => {
         const hoisted = hoistGlobalFlags(argv);
         expect(hoisted.toSorted()).toEqual(argv.toSorted());

@@ -26,7 +26,7 @@ export async function lookAtHosts(world: World, text: string): Promise<LookedAt>
 }
 
 /** A user that is named once counts for those after it. */
-export function targetsIn(text: string): { readonly user: string; readonly addresses: readonly string[] } {
+function targetsIn(text: string): { readonly user: string; readonly addresses: readonly string[] } {
   const parts = text.split(',').map((part) => part.trim().split('@'));
   const users = [...new Set(parts.flatMap((part) => (part.length === 2 ? (part[0] ?? '') : [])))];
   const addresses = parts.map((part) => part.at(-1) ?? '');

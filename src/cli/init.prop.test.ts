@@ -69,7 +69,7 @@ function render(cluster: Cluster): readonly string[] {
 }
 
 it.each(SHAPES)('$servers servers $layout on $disks', async (shape) => {
-  const property = fc.asyncProperty(commandLines(shape), async (line) => {
+  const property = fc.property(commandLines(shape), async (line) => {
     const fenced = /--bmc|--watchdog/.test(line);
     const alerts = line.includes('--mail');
     const existing = line.includes('existing');

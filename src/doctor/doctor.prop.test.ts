@@ -42,8 +42,8 @@ const text = fc.oneof(
 );
 
 describe('fuzz', () => {
-  it.each(READERS)('%s', (_, read) => {
-    fc.assert(
+  it.each(READERS)('%s', async (_, read) => {
+    await fc.assert(
       fc.property(text, (line) => {
         const found = read(line, { zoneMinutes: 0, newest: NEWEST });
         expect(found?.time ?? 0).not.toBeNaN();
@@ -53,8 +53,8 @@ describe('fuzz', () => {
     );
   });
 
-  it('journal export keeps the number of lines', () => {
-    fc.assert(
+  it('journal export keeps the number of lines', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.oneof(
@@ -74,8 +74,8 @@ describe('fuzz', () => {
     );
   });
 
-  it('a scan, its diagnosis and its reports', { timeout: 60_000 }, () => {
-    fc.assert(
+  it('a scan, its diagnosis and its reports', { timeout: 60_000 }, async () => {
+    await fc.assert(
       fc.property(fc.array(text, { maxLength: 8 }), (lines) => {
         const whole = `${lines.join('\n')}\n`;
         const story = scanText(whole);
@@ -92,8 +92,8 @@ describe('fuzz', () => {
     );
   });
 
-  it('templates of the same error are one', () => {
-    fc.assert(
+  it('templates of the same error are one', async () => {
+    await fc.assert(
       fc.property(fc.uuid(), fc.uuid(), (a, b) => {
         expect(templateOf(`Volume ${a} failed after 12 s`)).toBe(templateOf(`Volume ${b} failed after 7.5 s`));
       }),

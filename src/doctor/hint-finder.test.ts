@@ -28,10 +28,10 @@ describe('HintFinder', () => {
     expect(blocks.map((block) => [...finder.lines(block)])).toEqual([[], [], [3_000_002], [2], []]);
   });
 
-  it('agrees with a plain search', () => {
+  it('agrees with a plain search', async () => {
     const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c', ' '), minLength: 1, maxLength: 5 });
     const block = fc.string({ unit: fc.constantFrom('a', 'b', 'c', ' ', '\n', 'ß'), maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { minLength: 1, maxLength: 8 }), block, (texts, text) => {
         expect(found(texts, text)).toEqual(linesWith(texts, text));
         const [line = ''] = text.split('\n');

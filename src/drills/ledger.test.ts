@@ -50,8 +50,8 @@ describe('readLedger', () => {
     });
   }, 30_000);
 
-  it('finds exactly what is missing', () => {
-    fc.assert(
+  it('finds exactly what is missing', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(10_000)), fc.func(fc.boolean()), (numbers, keep) => {
         const present = numbers.filter((n) => keep(n));
         const absent = numbers.filter((n) => !keep(n));

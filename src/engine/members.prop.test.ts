@@ -60,8 +60,8 @@ const limit = 40;
 /** Few random groups form or restart: the properties below take many cases, and count those that reached their assertions. */
 const MANY = { numRuns: 5000 };
 
-test.each(['quorum', 'stateless'] as const)('%s: the moves end, and a second run has none', (kind) => {
-  fc.assert(
+test.each(['quorum', 'stateless'] as const)('%s: the moves end, and a second run has none', async (kind) => {
+  await fc.assert(
     fc.property(models, (model) => {
       let move = nextMove(shape(kind), model.map(view));
       for (let n = 0; move.kind !== 'done' && move.kind !== 'refuse'; n += 1) {
@@ -80,9 +80,9 @@ test.each(['quorum', 'stateless'] as const)('%s: the moves end, and a second run
   );
 });
 
-test('quorum: no move takes a group below its majority, none acts on two members', () => {
+test('quorum: no move takes a group below its majority, none acts on two members', async () => {
   let restarts = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(models, (model) => {
       const majority = Math.floor(model.length / 2) + 1;
       let move = nextMove(shape('quorum'), model.map(view));
@@ -106,9 +106,9 @@ test('quorum: no move takes a group below its majority, none acts on two members
   expect(restarts).toBeGreaterThan(20);
 });
 
-test('quorum: formed only when all were read and none holds data that counts', () => {
+test('quorum: formed only when all were read and none holds data that counts', async () => {
   const sizes: number[] = [];
-  fc.assert(
+  await fc.assert(
     fc.property(models, (model) => {
       if (nextMove(shape('quorum'), model.map(view)).kind !== 'form') return;
       sizes.push(model.length);
@@ -120,9 +120,9 @@ test('quorum: formed only when all were read and none holds data that counts', (
   expect(sizes.filter((size) => size > 1).length).toBeGreaterThan(10);
 });
 
-test('stateless: a restart leaves another one serving', () => {
+test('stateless: a restart leaves another one serving', async () => {
   let restarts = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(models, (model) => {
       let move = nextMove(shape('stateless'), model.map(view));
       while (move.kind !== 'done' && move.kind !== 'refuse') {

@@ -37,8 +37,8 @@ describe('reads', () => {
     ]);
   });
 
-  test('any output comes back exactly, with or without a line end', () => {
-    fc.assert(
+  test('any output comes back exactly, with or without a line end', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.string({ unit: fc.constantFrom('a', '\n', ' ', '\\', '%', 'hastack-') }), { maxLength: 5 }),
         (texts) => {

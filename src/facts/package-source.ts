@@ -26,6 +26,9 @@ export interface PackageFacts {
 
 const SECONDS = 20;
 const DEBIAN_SECURITY = 'http://deb.debian.org/debian-security';
+/** apt-cacher-ng answers 503 when many hosts ask for one file in the same second, and apt's own retries are in step. */
+const FETCH = `fetch() { timeout ${SECONDS} /usr/lib/apt/apt-helper "$@" download-file "$url" "$d/release" >"$d/said" 2>&1; }
+again() { grep -q ' 503 ' "$d/said" && sleep "$(shuf -i 1-5 -n 1)" && fetch "$@"; }`;
 
 export const packageSource: Gatherer<PackageFacts> = {
   read: (request) => ({ text: script(request), timeout: 90 }),
@@ -47,7 +50,6 @@ export const packageSource: Gatherer<PackageFacts> = {
   },
 };
 
-/** apt-cacher-ng answers 503 when many hosts ask for one file in the same second, and apt's own retries are in step. */
 function script({ cluster: { apt }, packages }: FactRequest): string {
   return `d=$(mktemp -d -p /dev/shm) || exit 1
 trap 'rm -rf "$d"' EXIT
@@ -55,9 +57,7 @@ ${sourcesFile(apt)}
 set -- -q -o Debug::NoLocking=1 -o APT::Sandbox::User=root -o Acquire::Retries=2 -o Acquire::http::Timeout=10 ${options(apt)}
 urls=$(apt-get "$@" --print-uris update 2>"$d/said" | sed -n "s/^'\\([^']*InRelease\\)' .*/\\1/p" | sort -u)
 [ -n "$urls" ] || echo "failed - $(tail -n 1 "$d/said")"
-fetch() { timeout ${SECONDS} /usr/lib/apt/apt-helper "$@" download-file "$url" "$d/release" >"$d/said" 2>&1; }
-again() { grep -q ' 503 ' "$d/said" && sleep "$(shuf -i 1-5 -n 1)" && fetch "$@"; }
-for url in $urls; do
+${FETCH}; for url in $urls; do
   if fetch "$@" || again "$@" || again "$@"; then echo "reached $url"
   else echo "failed $url $(grep -v -e '^Err:' -e '^E: Download Failed' "$d/said" | tail -n 1)"; fi
 done

@@ -13,8 +13,8 @@ import { flatTreeOf } from './testing/as-written.ts';
 
 const SPECIAL = Array.from(' \t"\'\\$`#;!\n*~ab=&|<>(){}[]é');
 
-it('a shell reads from an environment file the values that were written', () => {
-  const values = fc.sample(fc.string({ unit: fc.constantFrom(...SPECIAL), maxLength: 12 }), 200);
+it('a shell reads from an environment file the values that were written', async () => {
+  const values = await fc.sample(fc.string({ unit: fc.constantFrom(...SPECIAL), maxLength: 12 }), { numRuns: 200 });
   const table = Object.fromEntries(values.map((value, index) => [`V${index}`, value]));
   const directory = mkdtempSync(path.join(tmpdir(), 'env-file-'));
   try {

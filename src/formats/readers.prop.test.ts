@@ -124,8 +124,8 @@ describe.each(READERS)('%s', (name, read, sample) => {
     expect(places(read(sample, 'sample').document).length).toBeGreaterThan(1);
   });
 
-  it('never throws and keeps places inside the text', { timeout: 60_000 }, () => {
-    fc.assert(
+  it('never throws and keeps places inside the text', { timeout: 60_000 }, async () => {
+    await fc.assert(
       fc.property(spoilt(sample), (text) => {
         const { document, problems } = read(text, 'fuzz');
         const lines = text.replace(/^\uFEFF/, '').split('\n');

@@ -92,10 +92,10 @@ const FLAT: readonly (Format<FlatDocument> & { readonly name: string; readonly k
 const values = fc.oneof(value, fc.array(value, { minLength: 2, maxLength: 3 }));
 
 describe.each(SECTIONED)('$name', (format) => {
-  it('is read back as written, or refused', () => {
+  it('is read back as written, or refused', async () => {
     const table = fc.dictionary(key, values, { maxKeys: 4, noNullPrototype: true });
     const tree = fc.dictionary(key, table, { maxKeys: 3, noNullPrototype: true });
-    fc.assert(
+    await fc.assert(
       fc.property(tree, (data) => sameOrRefused(data, format)),
       RUNS,
     );
@@ -103,9 +103,9 @@ describe.each(SECTIONED)('$name', (format) => {
 });
 
 describe.each(FLAT)('$name', (format) => {
-  it('is read back as written, or refused', () => {
+  it('is read back as written, or refused', async () => {
     const table = fc.dictionary(fc.stringMatching(format.keys), values, { maxKeys: 5, noNullPrototype: true });
-    fc.assert(
+    await fc.assert(
       fc.property(table, (data) => sameOrRefused({ '': data }, format)),
       RUNS,
     );
@@ -113,7 +113,7 @@ describe.each(FLAT)('$name', (format) => {
 });
 
 describe('haproxy.cfg', () => {
-  it('is read back as written, or refused', () => {
+  it('is read back as written, or refused', async () => {
     const words = fc.array(fc.oneof(nasty, fc.constantFrom('no', 'option', 'server', 'a$B', 'default')), {
       minLength: 1,
       maxLength: 5,
@@ -123,7 +123,7 @@ describe('haproxy.cfg', () => {
       name: fc.stringMatching(/^[a-z0-9_-]{1,8}$/),
       lines: fc.array(words, { maxLength: 4 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(section, { maxLength: 4 }), (sections: readonly HaproxySection[]) => {
         const text = refusedOr(() => writeHaproxyCfg(sections));
         if (text === undefined) return;
@@ -139,7 +139,7 @@ describe('haproxy.cfg', () => {
 });
 
 describe('keepalived.conf', () => {
-  it('is read back as written, or refused', () => {
+  it('is read back as written, or refused', async () => {
     const words = fc.array(fc.oneof(nasty, plain, fc.constantFrom('a', '10.0.0.1/24', "it's")), { maxLength: 4 });
     const condition = fc.option(fc.constantFrom('@ctl1', '@^ctl1'), { nil: undefined });
     const { node } = fc.letrec<{ node: KeepalivedNode }>((tie) => ({
@@ -156,7 +156,7 @@ describe('keepalived.conf', () => {
           ...(c === undefined || w.length === 0 ? {} : { condition: c }),
         })),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(node, { maxLength: 4 }), (nodes) => {
         const text = refusedOr(() => writeKeepalivedConf(nodes));
         if (text === undefined) return;
@@ -170,7 +170,7 @@ describe('keepalived.conf', () => {
 });
 
 describe('corosync.conf', () => {
-  it('is read back as written, or refused', () => {
+  it('is read back as written, or refused', async () => {
     const { node } = fc.letrec<{ node: CorosyncNode }>((tie) => ({
       node: fc.oneof(
         { depthSize: 'small', withCrossShrink: true },
@@ -182,7 +182,7 @@ describe('corosync.conf', () => {
         }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(node, { maxLength: 4 }), (nodes) => {
         const text = refusedOr(() => writeCorosyncConf(nodes));
         if (text === undefined) return;
@@ -196,12 +196,12 @@ describe('corosync.conf', () => {
 });
 
 describe('wsrep_provider_options', () => {
-  it('is read back as written, or refused', () => {
+  it('is read back as written, or refused', async () => {
     const options = fc.dictionary(fc.stringMatching(/^[a-z]{1,5}(\.[a-z_]{1,8})?$/), fc.oneof(plain, nasty), {
       maxKeys: 5,
       noNullPrototype: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(options, (data) => {
         const text = refusedOr(() => writeProviderOptions(data));
         if (text === undefined) return;

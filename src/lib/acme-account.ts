@@ -21,7 +21,7 @@ export function acmeAccount(secret: string): AcmeAccount {
   };
   const key = createPrivateKey({ format: 'jwk', key: { ...jwk, d: scalar.toString('base64url') } });
   return {
-    key: key.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    key: key.export({ format: 'pem', type: 'pkcs8' }),
     thumbprint: createHash('sha256').update(JSON.stringify(jwk)).digest('base64url'),
   };
 }

@@ -119,8 +119,8 @@ describe('networks', () => {
     expect([...hostsOf(cidr('fd00::/64'), 2)]).toEqual(['fd00::1', 'fd00::2']);
   });
 
-  it('contains exactly the addresses from the first to the last', () => {
-    fc.assert(
+  it('contains exactly the addresses from the first to the last', async () => {
+    await fc.assert(
       fc.property(fc.ipV4(), fc.ipV4(), fc.integer({ min: 0, max: 32 }), (base, other, prefix) => {
         const network = cidr(`${base}/${prefix}`);
         const inside = contains(network, address(other));
@@ -138,8 +138,8 @@ describe('networks', () => {
     );
   });
 
-  it('keeps every address through reading and writing', () => {
-    fc.assert(
+  it('keeps every address through reading and writing', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), (text) => {
         const parsed = address(text);
         expect(address(formatAddress(parsed))).toEqual(parsed);

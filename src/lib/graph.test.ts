@@ -30,9 +30,9 @@ describe('topologicalOrder', () => {
     expect(order[0]).toBe('49999');
   });
 
-  it('orders any graph without a cycle', () => {
+  it('orders any graph without a cycle', async () => {
     const graph = fc.array(fc.array(fc.nat(11), { maxLength: 4 }), { minLength: 1, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(graph, (raw) => {
         // Only edges to smaller numbers: no cycle.
         const edges = raw.map((targets, index) => targets.filter((target) => target < index).map(String));

@@ -9,10 +9,10 @@ describe('hashes', () => {
     expect(sha256Hex(new Uint8Array([97, 98, 99]))).toBe(sha256Hex('abc'));
   });
 
-  it('does not depend on the order of keys, at any depth', () => {
+  it('does not depend on the order of keys, at any depth', async () => {
     expect(stableJson({ b: [{ d: 1, c: undefined }], a: null })).toBe('{"a":null,"b":[{"d":1}]}');
     expect(stableJson(undefined)).toBe('null');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(stableHash(reversed(value))).toBe(stableHash(value));
         expect(stableJson(JSON.parse(stableJson(value)))).toBe(stableJson(value));

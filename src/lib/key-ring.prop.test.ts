@@ -16,8 +16,8 @@ const run = fc.record({
   steps: fc.integer({ min: 0, max: 30 }),
 });
 
-it('never takes away a key that something alive was signed with', () => {
-  fc.assert(
+it('never takes away a key that something alive was signed with', async () => {
+  await fc.assert(
     fc.property(fc.array(run, { maxLength: 12 }), (runs) => {
       let now = 0;
       let fresh = 0;

@@ -30,9 +30,9 @@ describe('editDistance', () => {
     expect(['abcd', 'abd', 'axc', 'acb', 'abc'].map((word) => editDistance('abc', word))).toEqual([1, 1, 1, 1, 0]);
   });
 
-  it('is symmetric, zero only for equal words and never more than the longer word', () => {
+  it('is symmetric, zero only for equal words and never more than the longer word', async () => {
     const word = fc.string({ maxLength: 8, unit: fc.constantFrom('a', 'b', 'c') });
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, (a, b) => {
         const distance = editDistance(a, b);
         expect(distance).toBe(editDistance(b, a));
@@ -44,9 +44,9 @@ describe('editDistance', () => {
 });
 
 describe('many words', () => {
-  it('a limit changes no distance below it', () => {
+  it('a limit changes no distance below it', async () => {
     const word = fc.stringMatching(/^[abc]{0,7}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, fc.nat(4), (a, b, most) => {
         const whole = editDistance(a, b);
         expect(editDistance(a, b, most)).toBe(whole > most ? Infinity : whole);

@@ -15,11 +15,11 @@ it.each([
   expect(beginningOf(pattern)).toBe(beginning);
 });
 
-it('finds the row that trying all of them finds', () => {
+it('finds the row that trying all of them finds', async () => {
   const piece = fc.constantFrom('a', 'b', 'a?', 'b*', 'a+', 'b{0,1}', '|', '|^', '(a|b)', '((a)|b)', '[(]', '[)]', '$');
   const pattern = fc.array(piece, { maxLength: 5 }).map((pieces) => new RegExp(`^${pieces.join('')}`));
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '(', ')'), maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pattern, { maxLength: 3 }), text, (rows, each) => {
       expect(firstMatching(rows, (row) => row)(each)).toBe(rows.find((row) => row.test(each)));
       expect(rows.filter((row) => row.test(each) && !each.startsWith(beginningOf(row)))).toEqual([]);
@@ -28,7 +28,7 @@ it('finds the row that trying all of them finds', () => {
   );
 });
 
-it('finds in a long text what trying each pattern finds', () => {
+it('finds in a long text what trying each pattern finds', async () => {
   const pattern = fc.constantFrom(
     /^ab/m,
     /^b|^ca$/m,
@@ -40,7 +40,7 @@ it('finds in a long text what trying each pattern finds', () => {
     /^[|(]|ac/m,
     /^a/,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(pattern, { maxLength: 30, size: 'max' }),
       fc.stringMatching(/^[abc\n]{0,6}$/),

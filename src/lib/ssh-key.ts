@@ -21,7 +21,7 @@ export function sshKeyPair(secret: string): SshKeyPair {
   const point = createPublicKey(key).export({ format: 'der', type: 'spki' }).subarray(-KEY_BYTES);
   const blob = Buffer.concat([Buffer.from(TYPE), point].flatMap((part) => [Buffer.of(0, 0, 0, part.length), part]));
   return {
-    privateKey: key.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    privateKey: key.export({ format: 'pem', type: 'pkcs8' }),
     publicKey: `${TYPE} ${blob.toString('base64')}`,
   };
 }

@@ -29,8 +29,8 @@ function patch(before: readonly string[], diff: string): readonly string[] {
 const texts = fc.array(fc.constantFrom('a', 'b', 'c', '', '[section]'), { maxLength: 40 });
 const join = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
 
-it('patching the old text with the diff gives the new text', () => {
-  fc.assert(
+it('patching the old text with the diff gives the new text', async () => {
+  await fc.assert(
     fc.property(texts, texts, (before, after) => {
       const diff = unifiedDiff(join(before), join(after), '/f');
       if (diff === undefined) expect(after).toEqual(before);

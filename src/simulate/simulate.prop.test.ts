@@ -39,8 +39,8 @@ function allPairs(model: FailureModel): (readonly [number, number])[] {
 }
 
 describe('the evaluator', () => {
-  it('agrees with brute force on every single failure, sampled pairs and triples', () => {
-    fc.assert(
+  it('agrees with brute force on every single failure, sampled pairs and triples', async () => {
+    await fc.assert(
       fc.property(
         randomModel,
         fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { minLength: 60, maxLength: 60 }),
@@ -69,8 +69,8 @@ describe('the evaluator', () => {
     );
   });
 
-  it('never lets more failures help', () => {
-    fc.assert(
+  it('never lets more failures help', async () => {
+    await fc.assert(
       fc.property(
         randomModel,
         fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { minLength: 40, maxLength: 40 }),
@@ -97,8 +97,8 @@ describe('the evaluator', () => {
 });
 
 describe('counting pairs', () => {
-  it('gives every pair to exactly one group, with its effect', () => {
-    fc.assert(
+  it('gives every pair to exactly one group, with its effect', async () => {
+    await fc.assert(
       fc.property(randomModel, ({ cluster, rules }) => {
         const model = failureModel(cluster, rules);
         const evaluator = new Evaluator(model);
@@ -123,8 +123,8 @@ describe('counting pairs', () => {
     );
   });
 
-  it('finds all minimal cut sets of one and two, and only those', () => {
-    fc.assert(
+  it('finds all minimal cut sets of one and two, and only those', async () => {
+    await fc.assert(
       fc.property(randomModel, ({ cluster, rules }) => {
         const model = failureModel(cluster, rules);
         const brute = bruteForce(cluster, rules);
@@ -158,8 +158,8 @@ describe('counting pairs', () => {
 });
 
 describe('names and members', () => {
-  it('never lets another member of a service that shares its work hurt', () => {
-    fc.assert(
+  it('never lets another member of a service that shares its work hurt', async () => {
+    await fc.assert(
       fc.property(randomModel, fc.nat(), ({ cluster, rules }, pick) => {
         const [first] = cluster.hosts;
         const rule = rules[pick % rules.length];
@@ -191,8 +191,8 @@ describe('names and members', () => {
     );
   });
 
-  it('gives the same answers when hosts are renamed', () => {
-    fc.assert(
+  it('gives the same answers when hosts are renamed', async () => {
+    await fc.assert(
       fc.property(randomModel, ({ cluster, rules }) => {
         const rename = (name: string): string => `z-${name}`;
         const hosts = cluster.hosts.map((host) => ({ ...host, name: rename(host.name) }));

@@ -5,8 +5,8 @@ import { routerIds } from './router-ids.ts';
 const vipNames = fc.uniqueArray(fc.stringMatching(/^[a-z][a-z0-9-]{0,12}$/), { minLength: 1, maxLength: 255 });
 
 describe('routerIds', () => {
-  it('are 1 to 255, never equal, and do not depend on the order of the VIPs', () => {
-    fc.assert(
+  it('are 1 to 255, never equal, and do not depend on the order of the VIPs', async () => {
+    await fc.assert(
       fc.property(fc.string(), vipNames, (cluster, names) => {
         const ids = routerIds(
           cluster,

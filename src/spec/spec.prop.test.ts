@@ -13,12 +13,12 @@ const PRESETS = PRESET_NAMES;
 const HOST_KEY = /^ {2}([a-z]+\d):(?= +\{ roles)/gm;
 
 describe('a spec with its hosts renamed', () => {
-  it('resolves to the same cluster renamed', () => {
+  it('resolves to the same cluster renamed', async () => {
     const newNames = fc.uniqueArray(fc.stringMatching(/^[a-z][a-z0-9]{0,3}-x[a-z0-9]{1,4}$/), {
       minLength: 8,
       maxLength: 8,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...PRESETS), newNames, (preset, names) => {
         const text = initText(preset, {});
         const hosts = Array.from(text.matchAll(HOST_KEY), ([, name]) => name ?? '');
@@ -135,8 +135,8 @@ describe('any text', () => {
     tree.map((value) => JSON.stringify(value)),
   );
 
-  it('gives a cluster or findings, each with a position inside the text (2,000 cases)', () => {
-    fc.assert(
+  it('gives a cluster or findings, each with a position inside the text (2,000 cases)', async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         const { findings, cluster } = checkSpec(text, 'any.yaml');
         const end = text.split(/\r\n|\n|\r/).length + 1;
@@ -154,8 +154,8 @@ describe('any text', () => {
     );
   }, 120_000);
 
-  it('that is valid resolves without loss: every host, network and VIP is there', () => {
-    fc.assert(
+  it('that is valid resolves without loss: every host, network and VIP is there', async () => {
+    await fc.assert(
       fc.property(damaged, (text) => {
         const { spec } = parseSpec(text, 'any.yaml');
         fc.pre(spec !== undefined);

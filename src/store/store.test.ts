@@ -96,7 +96,7 @@ describe('secrets', () => {
     await expect(open()).rejects.toMatchObject({ code: 'environment', at: { file: state.secrets } });
   });
 
-  test('kinds have the form that their readers expect', () => {
+  test('kinds have the form that their readers expect', async () => {
     expect(generateSecret('fernet-key', systemRandom)).toMatch(/^[\w-]{43}=$/);
     expect(generateSecret('token-32', systemRandom)).toMatch(/^[0-9a-f]{32}$/);
     expect(generateSecret('cookie', systemRandom)).toMatch(/^[A-Z]{32}$/);
@@ -105,7 +105,7 @@ describe('secrets', () => {
     );
     // As `ceph-authtool --gen-print-key` prints: type, eight bytes of time, length, key.
     expect(generateSecret('ceph-key', systemRandom)).toMatch(/^AQAAAAAAAAAAABAA[\w+/]{22}==$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(255), (byte) => {
         let n = byte;
         expect(generateSecret('password', (length) => new Uint8Array(length).map(() => (n += 7) % 256))).toMatch(

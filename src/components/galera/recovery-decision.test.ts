@@ -189,8 +189,8 @@ describe('whatever the members say', () => {
     waited: fc.constantFrom(0, 12, 60, 2000),
   });
 
-  it('a cluster is only started where nobody is primary, nobody runs, and nothing that counts is higher or unread', () => {
-    fc.assert(
+  it('a cluster is only started where nobody is primary, nobody runs, and nothing that counts is higher or unread', async () => {
+    await fc.assert(
       fc.property(world, ({ views, without, waited }) => {
         const verdict = decide(views, without, waited);
         if (verdict.kind !== 'steps') return;
@@ -216,8 +216,8 @@ describe('whatever the members say', () => {
     );
   });
 
-  it('nothing is set aside without saying what, and never from the member that serves', () => {
-    fc.assert(
+  it('nothing is set aside without saying what, and never from the member that serves', async () => {
+    await fc.assert(
       fc.property(world, ({ views, without, waited }) => {
         const verdict = decide(views, without, waited);
         if (verdict.kind !== 'steps') return;

@@ -142,8 +142,8 @@ function consistent(all: readonly Member[]): readonly Member[] {
   });
 }
 
-test('decisions come to an end, and a majority that serves is never lost', () => {
-  fc.assert(
+test('decisions come to an end, and a majority that serves is never lost', async () => {
+  await fc.assert(
     fc.property(members, fc.boolean(), (start, giveUp) => {
       const world = new World(consistent(start));
       const without = giveUp ? start.filter(({ reached }) => !reached).map(({ host }) => host) : [];

@@ -26,8 +26,8 @@ const run = fc
   });
 
 describe('analyse', () => {
-  it('finds the longest interval between successes as a search over all pairs does', () => {
-    fc.assert(
+  it('finds the longest interval between successes as a search over all pairs does', async () => {
+    await fc.assert(
       fc.property(run, (samples) => {
         fc.pre(samples.at(0)?.ok === true && samples.at(-1)?.ok === true);
         let longest = 0;
@@ -42,8 +42,8 @@ describe('analyse', () => {
     );
   });
 
-  it('sums exactly the time that failures took when nothing was skipped or late', () => {
-    fc.assert(
+  it('sums exactly the time that failures took when nothing was skipped or late', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { maxLength: 100 }), (outcomes) => {
         const samples = [true, ...outcomes, true].map((ok, slot): Sample => ({ at: slot * PERIOD, ms: 1, ok }));
         const failed = outcomes.filter((ok) => !ok).length;
@@ -55,8 +55,8 @@ describe('analyse', () => {
     );
   });
 
-  it('puts every failed request into exactly one outage, whatever the order of arrival', () => {
-    fc.assert(
+  it('puts every failed request into exactly one outage, whatever the order of arrival', async () => {
+    await fc.assert(
       fc.property(run, fc.integer(), (samples, seed) => {
         const shuffled = samples.toSorted((a, b) => ((a.at * 31 + seed) % 97) - ((b.at * 31 + seed) % 97));
         const figures = analyse(shuffled, { periodMs: PERIOD, originMs: 0 });
@@ -71,8 +71,8 @@ describe('analyse', () => {
     );
   });
 
-  it('loses no request in the timeline', () => {
-    fc.assert(
+  it('loses no request in the timeline', async () => {
+    await fc.assert(
       fc.property(run, (samples) => {
         const { bins } = timeline(samples, { originMs: 0, binSeconds: 0.1 });
         expect(bins.reduce((sum, bin) => sum + bin.requests, 0)).toBe(samples.length);
@@ -82,8 +82,8 @@ describe('analyse', () => {
     );
   });
 
-  it('takes a percentile that enough values do not exceed, and no smaller one does', () => {
-    fc.assert(
+  it('takes a percentile that enough values do not exceed, and no smaller one does', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer(), { minLength: 1 }),
         fc.double({ min: 0.01, max: 1, noNaN: true }),

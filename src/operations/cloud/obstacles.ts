@@ -74,13 +74,14 @@ async function inProject(reader: Reader, id: string): Promise<readonly Obstacle[
     '/security-groups?fields=id&fields=name&fields=project_id',
     'security_groups',
   );
+  const images = await imagesOf(list, id);
   const used = await Promise.all([
     ...groups
       .filter((group) => group.project_id === id)
       .map(async (group) => portsInUse(reader, `security_groups=${group.id}`, `its security group ${group.name}`)),
     ...routers.map(async (router) => foreignInterfaces(reader, router)),
     ...networks.map(async (network) => portsInUse(reader, `network_id=${network.id}`, `its network ${network.name}`)),
-    ...(await imagesOf(list, id)).map(async (image) => imageObstacles(reader, image)),
+    ...images.map(async (image) => imageObstacles(reader, image)),
   ]);
   return [
     ...(project.options?.immutable === true ? [{ text: 'it is immutable in Keystone', goesWith: [] }] : []),

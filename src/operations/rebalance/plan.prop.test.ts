@@ -105,13 +105,13 @@ function replay(cloud: Cloud, judge: (vm: Vm, to: number, now: Cloud) => void = 
   return now;
 }
 
-function always(property: (cloud: Cloud) => void): void {
-  fc.assert(fc.property(clouds, property), { numRuns: cases(1000) });
+async function always(property: (cloud: Cloud) => void): Promise<void> {
+  await fc.assert(fc.property(clouds, property), { numRuns: cases(1000) });
 }
 
-test('every move fits, and respects hosts, states, zones, aggregates, CPUs and groups', () => {
+test('every move fits, and respects hosts, states, zones, aggregates, CPUs and groups', async () => {
   let moves = 0;
-  always((cloud) => {
+  await always((cloud) => {
     replay(cloud, (vm, at, now) => {
       moves++;
       const [from, to] = [now.hosts[vm.at], now.hosts[at]] as [Machine, Machine];
@@ -127,22 +127,22 @@ test('every move fits, and respects hosts, states, zones, aggregates, CPUs and g
   expect(moves).toBeGreaterThan(cases(1000) / 4);
 });
 
-test('a second run moves nothing', () => {
-  always((cloud) => {
+test('a second run moves nothing', async () => {
+  await always((cloud) => {
     expect(planOf(replay(cloud)).moves).toEqual([]);
   });
 });
 
-test('a run that resumes after any move needs no more moves than the cloud has instances', () => {
-  always((cloud) => {
+test('a run that resumes after any move needs no more moves than the cloud has instances', async () => {
+  await always((cloud) => {
     replay(cloud, (_vm, _to, now) => expect(planOf(now).moves.length).toBeLessThanOrEqual(cloud.vms.length));
   });
 });
 
-test('no host loses its cover, and memory gets less even only to cover one', () => {
+test('no host loses its cover, and memory gets less even only to cover one', async () => {
   const unevenness = (loads: ReturnType<typeof planOf>['before']): number =>
     loads.reduce((total, { usedMiB, capacityMiB }) => total + usedMiB ** 2 / capacityMiB, 0);
-  always((cloud) => {
+  await always((cloud) => {
     const { moves, before, after } = planOf(cloud);
     expect(after).toEqual(planOf(replay(cloud)).before);
     expect(before.filter(({ covered }, at) => covered && !after[at]?.covered)).toEqual([]);
@@ -168,9 +168,9 @@ function plainCloud(memory: number, sizes: readonly (readonly number[])[]): Clou
   } as Cloud;
 }
 
-test('equal instances on equal hosts end within one of each other, however large the hosts', () => {
+test('equal instances on equal hosts end within one of each other, however large the hosts', async () => {
   const counts = fc.array(fc.nat(8), { minLength: 2, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(counts, fc.constantFrom(8, 64, 1024), (each, memory) => {
       const { after } = planOf(
         plainCloud(
@@ -184,7 +184,7 @@ test('equal instances on equal hosts end within one of each other, however large
   );
 });
 
-test('even hosts are made less even when only that leaves room for a large instance', () => {
+test('even hosts are made less even when only that leaves room for a large instance', async () => {
   const { moves, before, after } = planOf(plainCloud(14, [[8], [2, 2, 2, 2], [2, 2, 2, 2]]));
   expect([before[0]?.covered, moves.length, after.map(({ covered }) => covered)]).toEqual([
     false,

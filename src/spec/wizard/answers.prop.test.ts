@@ -67,8 +67,8 @@ const typed: Readonly<Record<Key, fc.Arbitrary<string>>> = {
   cluster: word,
 };
 
-it('makes a sound spec of whatever was taken', () => {
-  fc.assert(
+it('makes a sound spec of whatever was taken', async () => {
+  await fc.assert(
     fc.property(fc.record(typed, { requiredKeys: [] }), (answers) => {
       let given = NOTHING_GIVEN;
       for (const key of KEYS) {
