@@ -8,9 +8,11 @@ import { sh } from '../remote/shell.ts';
 import { runOnce } from '../resources/run.ts';
 import { reachesGalera } from './galera/clients.ts';
 import { controlHostsOf } from './shared/service-hosts.ts';
+import { timer } from './shared/timers.ts';
 
-/** Seconds for a nova-compute that has started to register its node. */
-const DEADLINE = 180;
+/** Seconds for a nova-compute that has started to register its node. If that fails, its next audit tries again. */
+const REGISTRATION = 120;
+const AUDIT = { file: 'nova.conf', section: 'DEFAULT', option: 'update_resources_interval' };
 const UNMAPPED_NODES =
   'SELECT GROUP_CONCAT(host) FROM nova.compute_nodes WHERE deleted = 0 AND host NOT IN (SELECT host FROM nova_api.host_mappings)';
 
@@ -31,6 +33,7 @@ export default component({
 function discoverHosts(ctx: ClusterContext): readonly Resource[] {
   const hosts = ctx.members('nova-compute').map(({ name }) => name);
   if (hosts.length === 0) return [];
+  const deadline = REGISTRATION + Math.max(60, timer(ctx, AUDIT, 60));
   const unmapped = sh`unmapped() { printf '%s\\n' ${hosts} | grep -vxF "$(mariadb -N -e 'SELECT host FROM nova_api.host_mappings')"; }`;
   return [
     runOnce({
@@ -38,14 +41,14 @@ function discoverHosts(ctx: ClusterContext): readonly Resource[] {
       unless: `${unmapped}\n! unmapped`,
       // discover_hosts fails when a scheduler maps the same host at that moment; the mappings decide.
       script: `${unmapped}
-end=$(($(date +%s) + ${DEADLINE}))
+end=$(($(date +%s) + ${deadline}))
 while missing=$(unmapped); do
   [ "$(date +%s)" -lt "$end" ] || { echo not registered with Nova: $missing; exit 1; }
   # nova-manage takes seconds of CPU time, which a nova-compute on this host needs to register.
   [ "$(${sh`mariadb -N -e ${UNMAPPED_NODES}`})" != NULL ] || { sleep 2; continue; }
   runuser -u nova -- nova-manage cell_v2 discover_hosts || sleep 1
 done`,
-      timeout: DEADLINE + 120,
+      timeout: deadline + 120,
     }),
   ];
 }

@@ -89,7 +89,10 @@ it('makes a sound spec of whatever was taken', async () => {
         ...(watched && Number(given.servers) > 3 ? [expect.stringContaining('are not evacuated')] : []),
         ...(given.disks === 'nfs' && fenced ? [expect.stringContaining('boot from a volume')] : []),
       ];
-      expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual(expected);
+      const isTooLarge = fenced && Number(given.servers) > 103;
+      const warnings = findings.filter(({ severity }) => severity !== 'info');
+      expect(warnings.some(({ rule }) => rule === 'spec.capacity')).toBe(isTooLarge);
+      expect(warnings.filter(({ rule }) => rule !== 'spec.capacity').map(({ message }) => message)).toEqual(expected);
       expect(cluster?.hosts[0]?.bmc?.user ?? '').toBe(given.bmcUser);
       expect(cluster?.alertReceivers?.mail?.to.join(', ') ?? 'none').toBe(given.mail);
       expect(cluster?.backups?.repository ?? 'none').toBe(given.backups);
