@@ -12,7 +12,7 @@ export const COURSE = 'algo';
 export const CROWDED = { host: computeName(1), instances: 50 };
 /** The next host's instances are requested when only so many are still being built. */
 const OVERLAP = 40;
-const PORTS_AT_ONCE = 25;
+const PORTS_AT_ONCE = 10;
 
 export async function addHosts(site: Site, size: Size): Promise<void> {
   site.edit((spec) => {

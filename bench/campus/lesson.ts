@@ -11,7 +11,6 @@ import type { Lab } from '../../src/lab/context.ts';
 import { inLab } from '../../src/lab/namespace.ts';
 import { isOn, power } from '../../src/lab/power.ts';
 import { limiter } from '../../src/lib/limit.ts';
-import type { Status } from '../../src/operations/status/flow.ts';
 import { apiOf } from '../../test/real/support/twin-cloud.ts';
 import { openBrowser, screenshot } from '../../test/support/chromium.ts';
 import { visit } from '../../test/support/portal-visitor.ts';
@@ -22,7 +21,8 @@ import { CONTROLLERS, until } from './site.ts';
 import type { Site, Size } from './site.ts';
 import type { ClassState } from './students.ts';
 
-const ORIGIN = 'https://10.96.1.15';
+const EDGE = '10.96.1.15';
+const ORIGIN = `https://${EDGE}`;
 const DESKTOPS = "display_name = 'desk'";
 /** The fake hypervisor names a host that does not exist, and a path that Nova's proxy cannot follow. Its port is 6969. */
 const TO_QEMU = `CREATE OR REPLACE TRIGGER nova.to_qemu BEFORE INSERT ON nova.console_auth_tokens FOR EACH ROW
@@ -50,8 +50,8 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
   await warmUp(site, lab);
   await stopDesktops(site, lab);
   const queues = await replicatedQueues(site);
-  const { vips } = JSON.parse((await site.hastack('status --json')).stdout) as Status;
-  const edge = vips.find(({ name }) => name === 'desk')?.holder ?? '';
+  const addresses = await Promise.all(CONTROLLERS.map(async (host) => site.on(host, 'ip -o address')));
+  const edge = CONTROLLERS.find((_, index) => addresses[index]?.includes(` ${EDGE}/`)) ?? '';
   const users = await site.sql("SELECT name FROM keystone.local_user WHERE name REGEXP '^s[0-9]{3}$'");
   await switchUnused(site, lab, 'stop');
   await noteLoad(site, `${size.name}.class`);

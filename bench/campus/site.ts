@@ -69,7 +69,7 @@ export class Site {
       timeoutSeconds: 7200,
     });
     if (outcome.code === 0) return outcome;
-    const said = `${outcome.stdout.slice(-4000)}${outcome.stderr.slice(-4000)}`;
+    const said = `${outcome.stdout.match(/\{[^{}]*"ok":false[^{}]*\}/g)?.join('\n') ?? outcome.stdout.slice(-4000)}${outcome.stderr.slice(-4000)}`;
     throw new Error(`hastack ${command}: exit ${outcome.code}\n${said}`);
   }
 

@@ -24,7 +24,8 @@ export interface PortalVisit {
   screen(desktop: DesktopRef): Screen;
 }
 
-const DEADLINE_MS = 30_000;
+/** As long as the page waits for a log-in. */
+const DEADLINE_MS = 60_000;
 
 /** Of a user in the domain Default. */
 export async function logInToPortal(login: PortalLogin, clock: Clock, signal?: AbortSignal): Promise<PortalVisit> {

@@ -16,7 +16,7 @@ const PROJECTS_AT_ONCE = 4;
 export async function desktopsOf(portal: Portal, login: Login, hasLeft: () => boolean): Promise<DesktopList> {
   const limit = limiter(PROJECTS_AT_ONCE);
   const read = async (project: string): Promise<readonly Desktop[]> =>
-    hasLeft() ? [] : desktopsInProject(portal, login, project);
+    hasLeft() ? [] : portal.listReads(login.user.id, hasLeft, async () => desktopsInProject(portal, login, project));
   const projects = await projectsOf(portal, login);
   const results = await Promise.allSettled(projects.map(async ({ id }) => limit(async () => read(id))));
   const failures = results.flatMap((result) => (result.status === 'rejected' ? [refusalFor(result.reason)] : []));

@@ -14,6 +14,8 @@ import type { OpenScreen } from './screens.ts';
 import { sealer } from './seal.ts';
 import type { Sealer } from './seal.ts';
 import { Setups } from './setups.ts';
+import { listReads, stateReads } from './reads.ts';
+import type { Read } from './reads.ts';
 import { shares } from './shares.ts';
 import type { Shares } from './shares.ts';
 
@@ -62,6 +64,8 @@ export interface Portal extends World {
   readonly loginShares: Shares;
   /** By user: calls to the cloud. */
   readonly userShares: Shares;
+  readonly listReads: Read;
+  readonly stateReads: Read;
   /** By session and project. */
   readonly projectTokens: Expiring<ProjectToken>;
   /** Sessions that were logged out. */
@@ -84,6 +88,8 @@ export function portalOf(settings: PortalSettings, world: World): Portal {
     passwordChecks: limiter(4),
     loginShares: shares(2, { length: MOST_QUEUED_LOGINS, refusal: 'too-many-logins' }),
     userShares: shares(4),
+    listReads: listReads(),
+    stateReads: stateReads(),
     projectTokens: new Expiring(clock),
     ended: new Expiring(clock),
     elsewhere: new Expiring(clock),

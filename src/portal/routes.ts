@@ -49,15 +49,20 @@ export async function answerInternal(portal: Portal, request: IncomingMessage): 
 
 async function showDesktops(portal: Portal, request: IncomingMessage): Promise<Answer> {
   const [login, project] = [requireLogin(portal, request), projectRoute(request)];
-  if (project === undefined) return json(200, await desktopsOf(portal, login, () => request.socket.destroyed));
-  return json(200, { desktops: await desktopsInProject(portal, login, project), unread: 0 });
+  const hasLeft = (): boolean => request.socket.destroyed;
+  if (project === undefined) return json(200, await desktopsOf(portal, login, hasLeft));
+  const desktops = await portal.listReads(login.user.id, hasLeft, async () => desktopsInProject(portal, login, project));
+  return json(200, { desktops, unread: 0 });
 }
 
 async function showDesktop(portal: Portal, request: IncomingMessage, { project, id }: DesktopRef): Promise<Answer> {
   const login = requireLogin(portal, request);
-  const session = await projectSession(portal, login, project);
-  const server = await readDesktop(session, id);
-  return json(200, describe(portal, server, { projectName: session.projectName, userName: login.user.name }));
+  const read = async (): Promise<Answer> => {
+    const session = await projectSession(portal, login, project);
+    const server = await readDesktop(session, id);
+    return json(200, describe(portal, server, { projectName: session.projectName, userName: login.user.name }));
+  };
+  return portal.stateReads(login.user.id, () => request.socket.destroyed, read);
 }
 
 async function useDesktop(

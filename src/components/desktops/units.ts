@@ -25,6 +25,8 @@ export function portalUnit(cluster: Cluster, { title, command, settings }: Proce
     Service: {
       ExecStart: `/usr/bin/node ${PROGRAM} ${command} %d/settings`,
       LoadCredential: `settings:${settings}`,
+      // A portal that misses its health checks on a busy host has all its screens cut, and their return adds to the load.
+      ...(command === 'serve' && { Nice: '-5' }),
       Restart: 'always',
       RestartSec: '500ms',
       TimeoutStopSec: '10',

@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { STATE_READS, listReads, stateReads } from './reads.ts';
+import type { Read } from './reads.ts';
+
+/** Reads that end only when they are released. */
+function held(lane: Read) {
+  const { promise, resolve } = Promise.withResolvers<string>();
+  const begun: string[] = [];
+  const ask = async (user: string, hasLeft = () => false) =>
+    lane(user, hasLeft, async () => {
+      begun.push(user);
+      return promise;
+    }).catch((error: { code: string }) => error.code);
+  return { begun, ask, release: () => resolve('read') };
+}
+
+const settle = async () => new Promise((resolve) => setImmediate(resolve));
+
+it('refuses a waiting class at once beyond a short queue, in which a user has one place', async () => {
+  const { begun, ask, release } = held(stateReads());
+  const anna = Array.from({ length: 10 }, async () => ask('anna'));
+  const others = Array.from({ length: 10 }, async (_, index) => ask(`s${index}`));
+  await settle();
+  expect(begun).toEqual(['anna']);
+  release();
+  expect((await Promise.all(others)).filter((outcome) => outcome === 'read')).toHaveLength(STATE_READS.waiting);
+  await Promise.all(anna);
+});
+
+it('leaves places for others beside a teacher, and reads no list for a client that has left', async () => {
+  const { begun, ask, release } = held(listReads());
+  let hasLeft = false;
+  const teacher = Array.from({ length: 6 }, async () => ask('teacher'));
+  const students = ['a', 'b', 'c'].map(async (user) => ask(user, () => hasLeft));
+  await settle();
+  expect(begun).toEqual(['teacher', 'teacher', 'teacher', 'teacher', 'a', 'b']);
+  hasLeft = true;
+  release();
+  expect(await Promise.all(students)).toEqual(['read', 'read', 'busy']);
+  expect(new Set(await Promise.all(teacher))).toEqual(new Set(['read']));
+});

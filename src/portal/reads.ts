@@ -1,0 +1,29 @@
+// Limits the reads that pages repeat by themselves. A class that waits for its desktops would otherwise queue in Nova until
+// every request times out, among them the teacher's Start all. No user can take all places.
+import { limiter } from '../lib/limit.ts';
+import { Refusal } from './refusal.ts';
+import { shares } from './shares.ts';
+
+export type Read = <T>(userId: string, hasLeft: () => boolean, read: () => Promise<T>) => Promise<T>;
+
+/** Two more than a teacher's page asks for. */
+const LISTS_AT_ONCE = 6;
+/** Beyond these, a page is refused at once and backs off. A longer queue would outlast its deadline. */
+export const STATE_READS = { atOnce: 1, waiting: 3 } as const;
+
+/** Of one project's desktops. They wait in turn. */
+export function listReads(): Read {
+  const [ofUser, turn] = [shares(4), limiter(LISTS_AT_ONCE)];
+  return async (userId, hasLeft, read) => ofUser(userId, async () => turn(async () => unlessLeft(hasLeft, read)));
+}
+
+/** Of one desktop, by a page that waits for its screen. */
+export function stateReads(): Read {
+  const [ofUser, turn] = [shares(1), shares(STATE_READS.atOnce, { length: STATE_READS.waiting, refusal: 'busy' })];
+  return async (userId, hasLeft, read) => ofUser(userId, async () => turn('', async () => unlessLeft(hasLeft, read)));
+}
+
+async function unlessLeft<T>(hasLeft: () => boolean, read: () => Promise<T>): Promise<T> {
+  if (hasLeft()) throw new Refusal('busy', 'the client gave up while it waited');
+  return read();
+}
