@@ -26,13 +26,13 @@ const AT_EACH_SIZE = {
   console: timeConsole,
   backups: timeBackupPlanning,
   course: timeCourse,
-  evacuation: timeEvacuation,
   lesson: timeLesson,
 };
 const STEPS: readonly Step[] = [
   ...SIZES.flatMap((size) =>
     Object.entries(AT_EACH_SIZE).map(([name, run]): Step => [`${size.name}.${name}`, async (site) => run(site, size)]),
   ),
+  ['evacuation', timeEvacuation],
   ['record', async (site) => series('campus')({ kind: 'summary', figures: site.figures() })],
   ['down', async (site) => site.twins('down')],
   ['rally', compareSettings],

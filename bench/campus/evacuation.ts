@@ -4,9 +4,9 @@ import { isOn, power } from '../../src/lab/power.ts';
 import { healthy } from './commands.ts';
 import { CROWDED } from './growth.ts';
 import { until } from './site.ts';
-import type { Site, Size } from './site.ts';
+import type { Site } from './site.ts';
 
-export async function timeEvacuation(site: Site, size: Size): Promise<void> {
+export async function timeEvacuation(site: Site): Promise<void> {
   const [lab, lost] = [await site.lab(), await site.instances(`host = '${CROWDED.host}'`)];
   deepStrictEqual(lost.length >= CROWDED.instances, true);
   const among = `uuid IN ('${lost.join("', '")}')`;
@@ -17,7 +17,7 @@ export async function timeEvacuation(site: Site, size: Size): Promise<void> {
   await power(lab, CROWDED.host, 'off');
   const firstSeconds = await until('the first instance is evacuated', 10, async () => (await moved()) > 0);
   const rest = await until('all instances are evacuated', 30, async () => (await moved()) === lost.length);
-  site.note(`${size.name}.evacuation`, { seconds: firstSeconds + rest, firstSeconds, instances: lost.length });
+  site.note('large.evacuation', { seconds: firstSeconds + rest, firstSeconds, instances: lost.length });
   // Each of them exactly once, and no other.
   deepStrictEqual(await site.sql(`SELECT instance_uuid FROM nova.migrations WHERE id > ${last}`), lost);
   if (!(await isOn(lab, CROWDED.host))) await power(lab, CROWDED.host, 'on');

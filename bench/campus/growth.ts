@@ -2,17 +2,16 @@
 // Each step does only what is missing.
 import { deepStrictEqual } from 'node:assert';
 import { openSession } from '../../src/openstack/session.ts';
-import type { Session } from '../../src/openstack/session.ts';
 import { apiOf } from '../../test/real/support/twin-cloud.ts';
+import { copyInstance } from './copies.ts';
 import { computeName, until } from './site.ts';
 import type { Site, Size } from './site.ts';
 
 export const COURSE = 'algo';
 /** The instances of the host that `evacuation.ts` powers off. */
 export const CROWDED = { host: computeName(1), instances: 50 };
-/** The next host's instances are requested when only so many are still being built. */
-const OVERLAP = 40;
-const PORTS_AT_ONCE = 10;
+/** Nova's conductor schedules the instances of one request one after another. */
+const REQUESTS = 4;
 
 export async function addHosts(site: Site, size: Size): Promise<void> {
   site.edit((spec) => {
@@ -45,12 +44,13 @@ export async function addInstances(site: Site, size: Size): Promise<void> {
     }),
   );
   await site.hastack('apply --cloud --yes');
-  await bootRest(site, size);
+  await crowd(site);
+  await copyRest(site, size);
   deepStrictEqual((await site.instances("vm_state = 'active'")).length, size.instances);
 }
 
-/** Through Nova's API, on given hosts: the fake ones are so large that the scheduler would not spread instances. */
-async function bootRest(site: Site, size: Size): Promise<void> {
+/** Names the host: the fake ones are so large that the scheduler would not spread instances. */
+async function crowd(site: Site): Promise<void> {
   const { client, login } = await apiOf(await site.lab());
   const [[imageRef], [flavorRef], [project = '']] = await Promise.all([
     site.sql("SELECT id FROM glance.images WHERE name = 'blank' AND deleted = 0"),
@@ -60,35 +60,32 @@ async function bootRest(site: Site, size: Size): Promise<void> {
   const [uuid] = await site.sql(`SELECT id FROM neutron.networks WHERE project_id = '${project}'`);
   const session = await openSession(client, { ...login, project: { id: project } });
   await until('earlier instances are built', 15, async () => (await building(site)) === 0);
-  const placed = await site.instances('TRUE', 'host');
-  const hosts = Array.from({ length: size.computes }, (_, index) => computeName(index + 1));
-  const others = (size.instances - CROWDED.instances) / (hosts.length - 1);
-  let total = placed.length;
-  /* oxlint-disable no-await-in-loop */
-  for (const host of hosts) {
-    const wanted = host === CROWDED.host ? CROWDED.instances : Math.ceil(others);
-    const count = Math.min(wanted - placed.filter((each) => each === host).length, size.instances - total);
-    if (count <= 0) continue;
-    const networks = host === CROWDED.host ? [{ uuid }] : 'none';
-    const server = { name: `job${total}`, imageRef, flavorRef, networks, min_count: count, host };
-    await session.request('compute', { method: 'POST', path: '/servers', version: '2.90', body: { server } });
-    total += count;
-    await until('the instances are built', 15, async () => (await building(site)) <= OVERLAP);
-    console.log(`${new Date().toISOString()} ${total} of ${size.instances} instances`);
-  }
-  /* oxlint-enable no-await-in-loop */
+  const missing = CROWDED.instances - (await site.instances(`host = '${CROWDED.host}'`)).length;
+  const counts = Array.from({ length: REQUESTS }, (_, index) => Math.floor((missing + index) / REQUESTS));
+  await Promise.all(
+    counts
+      .filter((count) => count > 0)
+      .map(async (count, index) => {
+        const [name, networks] = [`job${index}`, [{ uuid }]];
+        const server = { name, imageRef, flavorRef, networks, min_count: count, host: CROWDED.host };
+        await session.request('compute', { method: 'POST', path: '/servers', version: '2.90', body: { server } });
+      }),
+  );
   await until('all instances are built', 15, async () => (await building(site)) === 0);
-  await addPorts(site, session, uuid);
 }
 
-/** Nova takes twice as long to boot an instance with a port. One that only names its instance costs a list of them as much. */
-async function addPorts(site: Site, session: Session, network: string | undefined): Promise<void> {
-  const without = await site.instances('BINARY uuid NOT IN (SELECT device_id FROM neutron.ports)');
-  for (let first = 0; first < without.length; first += PORTS_AT_ONCE) {
-    const ports = without.slice(first, first + PORTS_AT_ONCE).map((id) => ({ network_id: network, device_id: id }));
-    // oxlint-disable-next-line no-await-in-loop
-    await session.request('network', { method: 'POST', path: '/ports', body: { ports } });
+/** Each copy goes to the emptiest of the other hosts. */
+async function copyRest(site: Site, size: Size): Promise<void> {
+  const placed = [...(await site.instances('TRUE', 'host'))];
+  const first = placed.length;
+  const others = Array.from({ length: size.computes - 1 }, (_, index) => computeName(index + 2));
+  while (placed.length < size.instances) {
+    const byHost = Object.groupBy(placed, (host) => host);
+    const count = (host: string): number => byHost[host]?.length ?? 0;
+    placed.push(others.reduce((emptiest, host) => (count(host) < count(emptiest) ? host : emptiest)));
   }
+  const [original = ''] = await site.instances(`host = '${CROWDED.host}' AND NOT display_name = 'desk'`);
+  await copyInstance(site, original, { hosts: placed.slice(first), first });
 }
 
 async function building(site: Site): Promise<number> {
