@@ -4,7 +4,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { timeBackupPlanning, timeCommands, timeCourse } from './campus/commands.ts';
+import { COMMANDS, timeBackupPlanning, timeCommand, timeCourse } from './campus/commands.ts';
 import { timeConsole } from './campus/console.ts';
 import { timeEvacuation } from './campus/evacuation.ts';
 import { timeLesson } from './campus/lesson.ts';
@@ -22,7 +22,9 @@ const AT_EACH_SIZE = {
   empty: async (site: Site, { name }: Size) => noteLoad(site, `${name}.empty`),
   instances: addInstances,
   idle: async (site: Site, { name }: Size) => noteLoad(site, `${name}.idle`),
-  commands: timeCommands,
+  ...Object.fromEntries(
+    Object.keys(COMMANDS).map((name) => [name, async (site: Site, size: Size) => timeCommand(site, size, name)]),
+  ),
   console: timeConsole,
   backups: timeBackupPlanning,
   course: timeCourse,

@@ -10,26 +10,32 @@ import type { Site, Size } from './site.ts';
 
 type Check = (site: Site, stdout: string) => Promise<void> | void;
 
-const RUNS = 3;
-const CHECKS: Readonly<Record<string, Check>> = {
-  status: checkStatus,
-  // With --detailed-exitcode, any change fails it.
-  'plan --detailed-exitcode': () => undefined,
-  'apply --yes': checkApply,
-  usage: checkUsage,
-  doctor: checkDoctor,
+interface Command {
+  readonly flags?: string;
+  readonly check?: Check;
+  readonly runs?: number;
+  readonly codes?: readonly number[];
+}
+
+export const COMMANDS: Readonly<Record<string, Command>> = {
+  status: { check: checkStatus },
+  // Any change fails it.
+  plan: { flags: ' --detailed-exitcode' },
+  apply: { flags: ' --yes', check: checkApply },
+  usage: { check: checkUsage },
+  // It exits 1 for an incident in the logs, such as a VIP that moved while the twins lacked CPU time.
+  doctor: { check: checkDoctor, runs: 1, codes: [0, 1] },
 };
 
-export async function timeCommands(site: Site, size: Size): Promise<void> {
-  /* oxlint-disable no-await-in-loop */
-  for (const [command, check] of Object.entries(CHECKS)) {
-    const { peakMiB, stdout } = await site.hastack(`${command} --json`, { memory: true });
-    await check(site, stdout);
-    const times: number[] = [];
-    while (times.length < RUNS) times.push((await site.hastack(`${command} --json`)).seconds);
-    site.note(`${size.name}.${command.split(' ')[0]}`, { seconds: median(times), peakMiB });
-  }
-  /* oxlint-enable no-await-in-loop */
+export async function timeCommand(site: Site, size: Size, name: string): Promise<void> {
+  const { flags = '', check, runs = 3, codes = [0] } = COMMANDS[name] ?? {};
+  const command = `${name}${flags} --json`;
+  const { peakMiB, stdout } = await site.hastack(command, { memory: true, codes });
+  await check?.(site, stdout);
+  const times: number[] = [];
+  // oxlint-disable-next-line no-await-in-loop
+  while (times.length < runs) times.push((await site.hastack(command, { codes })).seconds);
+  site.note(`${size.name}.${name}`, { seconds: median(times), peakMiB });
 }
 
 async function checkStatus(site: Site, stdout: string): Promise<void> {

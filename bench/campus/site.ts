@@ -35,6 +35,11 @@ interface Outcome extends Cost {
   readonly stderr: string;
 }
 
+interface Running {
+  readonly memory?: boolean;
+  readonly codes?: readonly number[];
+}
+
 export function computeName(number: number): string {
   return `cmp${String(number).padStart(2, '0')}`;
 }
@@ -61,15 +66,16 @@ export class Site {
     writeFileSync(this.spec, spec.toString());
   }
 
-  /** Rejects unless it exits with 0. Sampling its `memory` slows it down. */
-  async hastack(command: string, { memory = false } = {}): Promise<Outcome> {
+  /** Rejects unless it exits with one of `codes`. Sampling its `memory` slows it down. */
+  async hastack(command: string, { memory = false, codes = [0] }: Running = {}): Promise<Outcome> {
     const words = [...command.split(' '), '--lab', this.spec];
     const outcome: Outcome = await this.#meter.run([process.execPath, PROGRAM, ...words], {
       memory,
       timeoutSeconds: 7200,
     });
-    if (outcome.code === 0) return outcome;
-    const said = `${outcome.stdout.match(/\{[^{}]*"ok":false[^{}]*\}/g)?.join('\n') ?? outcome.stdout.slice(-4000)}${outcome.stderr.slice(-4000)}`;
+    if (codes.includes(outcome.code)) return outcome;
+    const failedChecks = outcome.stdout.match(/\{[^{}]*"ok": ?false[^{}]*\}/g)?.join('\n');
+    const said = `${failedChecks ?? outcome.stdout.slice(-4000)}${outcome.stderr.slice(-4000)}`;
     throw new Error(`hastack ${command}: exit ${outcome.code}\n${said}`);
   }
 
