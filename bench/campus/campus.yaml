@@ -36,7 +36,6 @@ config:
   ceilometer-agent-compute.service: *idle
   # Here all hosts share the controllers' CPUs. A command that asks all of them would starve the load balancers and move the VIPs.
   keepalived.conf: { vrrp_script haproxy: { interval: 2, timeout: 8 } }
-  haproxy.service: { Service: { Nice: -10 } }
 # Two controllers may have all screens.
 lab: { memory: 8G }
 backups:
