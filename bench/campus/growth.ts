@@ -22,7 +22,9 @@ export async function addHosts(site: Site, size: Size): Promise<void> {
     }
   });
   await site.twins('up');
-  await site.hastack('apply --yes');
+  // 27 new hosts that start nova-compute together on two cores can miss its deadline. A second run continues.
+  const { code } = await site.hastack('apply --yes', { codes: [0, 4] });
+  if (code !== 0) await site.hastack('apply --yes');
 }
 
 export async function addInstances(site: Site, size: Size): Promise<void> {

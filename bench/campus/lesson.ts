@@ -99,9 +99,13 @@ async function warmUp(site: Site, lab: Lab): Promise<void> {
 }
 
 async function switchUnused(site: Site, lab: Lab, action: 'start' | 'stop'): Promise<void> {
-  for (const { name, roles } of lab.cluster.hosts)
+  // The switches carry no traffic here, and their userspace datapaths take a fifth of a core.
+  const pause = `systemctl kill --signal=${action === 'stop' ? 'STOP' : 'CONT'} ovs-vswitchd`;
+  for (const { name, roles } of lab.cluster.hosts) {
+    const units = `systemctl --no-block ${action} ${roles.map((role) => UNUSED[role] ?? '').join(' ')}`;
     // oxlint-disable-next-line no-await-in-loop
-    await site.on(name, `systemctl --no-block ${action} ${roles.map((role) => UNUSED[role] ?? '').join(' ')}`);
+    await site.on(name, roles.includes('compute') ? `${units} && ${pause}` : units);
+  }
 }
 
 async function stopDesktops(site: Site, lab: Lab): Promise<void> {

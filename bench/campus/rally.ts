@@ -10,13 +10,15 @@ import { series } from '../lib/results.mjs';
 import { Site } from './site.ts';
 import { VARIANTS } from './variants.ts';
 
-interface Workload {
-  readonly scenario: object;
-  readonly load_duration: number;
-  readonly total_iteration_count: number;
-  readonly failed_iteration_count: number;
+interface Iteration {
+  readonly timestamp: number;
+  readonly duration: number;
+  readonly idle_duration: number;
+  readonly error: readonly string[];
 }
 
+/** Of a workload's iterations: these load code and fill caches in every worker, and are not timed. */
+const WARM_UP = 1 / 4;
 const ROUNDS = 2;
 const CLIENT = 'mq1';
 const MESSAGING = { ctl1: "'nova-*' 'neutron-*'", cmp01: 'nova-compute' };
@@ -54,7 +56,7 @@ async function installRally(site: Site): Promise<void> {
     `set -e; export HOME=/root DEBIAN_FRONTEND=noninteractive; cd; umask 077
 command -v rally || { apt-get update -qq; apt-get install -y -qq --no-install-recommends rally python3-rally-openstack; }
 cat >cloud.json <<'END'\n${JSON.stringify(cloud)}\nEND
-cat >task.yaml <<'END'\n${readFileSync(join(import.meta.dirname, 'rally-task.j2'), 'utf8')}END
+cat >task.yaml <<'END'\n${readFileSync(join(import.meta.dirname, 'rally-task.yaml'), 'utf8')}END
 rally db recreate && rally deployment create --file cloud.json --name bench`,
     900,
   );
@@ -73,19 +75,25 @@ async function configure(site: Site, parts: readonly FileOverrides[]): Promise<v
   await site.hastack('apply --yes');
 }
 
-/** Iterations per second of the second run: the first one loads code and fills caches in every worker. */
 async function runTask(site: Site): Promise<object> {
   const run = `set -e; export HOME=/root; cd; rally task start task.yaml >rally.log 2>&1 || { tail -n 40 rally.log; exit 1; }
 rally task report --json --out report.json >/dev/null; cat report.json`;
-  await site.on(CLIENT, run.replace('task.yaml', `task.yaml --task-args '{"warmUp": true}'`), 1800);
   const { tasks } = JSON.parse(await site.on(CLIENT, run, 1800)) as {
-    tasks: readonly { subtasks: readonly { workloads: readonly Workload[] }[] }[];
+    tasks: readonly { subtasks: readonly { workloads: readonly { data: readonly Iteration[] }[] }[] }[];
   };
   const workloads = tasks.flatMap(({ subtasks }) => subtasks).flatMap((subtask) => subtask.workloads);
   deepStrictEqual(workloads.length, 2);
-  const [tokens, boots] = workloads.map(
-    (each) => (each.total_iteration_count - each.failed_iteration_count) / each.load_duration,
-  );
-  const errors = workloads.reduce((sum, each) => sum + each.failed_iteration_count, 0);
+  const [tokens, boots] = workloads.map(({ data }) => perSecond(data));
+  const errors = workloads.flatMap(({ data }) => data).filter(({ error }) => error.length > 0).length;
   return { tokens, boots, errors, memoryMiB: await memoryOf((await site.lab()).names.cgroup, 'ctl1') };
+}
+
+/** Successful iterations after the warm-up. */
+function perSecond(iterations: readonly Iteration[]): number {
+  const ends = iterations
+    .filter(({ error }) => error.length === 0)
+    .map(({ timestamp, duration, idle_duration: idle }) => timestamp + duration + idle)
+    .toSorted((a, b) => a - b);
+  const [warm = 0, ...timed] = ends.slice(iterations.length * WARM_UP - 1);
+  return timed.length / ((timed.at(-1) ?? Infinity) - warm);
 }

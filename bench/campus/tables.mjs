@@ -33,7 +33,8 @@ const STATES = [
 export function timeRows(figures) {
   const rows = TIMES.map(([title, name, field = 'seconds']) => {
     const both = ['small', 'large'].map((size) => figures[`${size}.${name}`]);
-    const [small, large] = both.map((figure) => figure[field]);
+    const [small, large] = both.map((figure) => figure?.[field]);
+    if (small === undefined) return [title, '', time(large), '', ''];
     const memory = both[0].peakMiB === undefined ? '' : `${both.map(({ peakMiB }) => whole(peakMiB)).join(', ')} MiB`;
     return [title, time(small), time(large), (large / small).toFixed(1), memory];
   });
