@@ -12,8 +12,10 @@ const MOST_PAGES = 10_000;
 /** Keystone 27 ends these lists at max_db_limit, and says so only with list_limit set (get_limit_or_max in driver_hints.py). */
 const CUT_BY_KEYSTONE = /^\/(?:domains|projects|users|groups)(?:\?|$)/;
 const MAX_DB_LIMIT = 1000;
+/** A tenth of the default of api.max_limit, which an operator may lower. */
+const NOVA_SMALLEST_PAGE = 100;
 
-type Page = readonly { readonly id?: string }[];
+type Page = readonly { readonly id?: string; readonly status?: string }[];
 
 export async function listAll<T>(session: Session, service: Service, call: ListCall): Promise<readonly T[]> {
   const { key, ...first } = call;
@@ -22,7 +24,8 @@ export async function listAll<T>(session: Session, service: Service, call: ListC
   for (let page = 0; path !== undefined && page < MOST_PAGES; page += 1) {
     // oxlint-disable-next-line no-await-in-loop
     const answer: Readonly<Record<string, unknown>> = await session.request(service, { ...first, path });
-    const found: Page = Array.isArray(answer[key]) ? (answer[key] as Page) : [];
+    const listed: Page = Array.isArray(answer[key]) ? (answer[key] as Page) : [];
+    const found = key === 'servers' ? withoutRepeats(listed, items as Page) : listed;
     const isRepeated: boolean = service === 'identity' && ignoresMarker(path, found);
     if (!isRepeated) items.push(...(found as readonly T[]));
     const next: string | undefined = isRepeated ? undefined : (nextOf(answer) ?? unannounced(first.path, found));
@@ -39,8 +42,21 @@ function ignoresMarker(path: string, found: Page): boolean {
   return found.some(({ id }) => id === marker);
 }
 
+/** After a marker that is still being scheduled, Nova starts over with the scheduled instances. */
+function withoutRepeats(listed: Page, earlier: Page): Page {
+  const known = new Set(earlier.map(({ id }) => id));
+  return listed.filter(({ id }) => !known.has(id));
+}
+
+/**
+ * Nova counts an instance that is being scheduled twice and lists it once. The page is then short, and has no link
+ * (get_all in nova/compute/api.py).
+ */
 function unannounced(path: string, found: Page): string | undefined {
-  if (found.length < MAX_DB_LIMIT || !CUT_BY_KEYSTONE.test(path)) return undefined;
+  const building = path.startsWith('/servers/detail') ? found.filter(({ status }) => status === 'BUILD').length : 0;
+  const isCutByNova = building > 0 && found.length + building >= NOVA_SMALLEST_PAGE;
+  const isCutByKeystone = found.length >= MAX_DB_LIMIT && CUT_BY_KEYSTONE.test(path);
+  if (!isCutByNova && !isCutByKeystone) return undefined;
   return `${path}${path.includes('?') ? '&' : '?'}marker=${encodeURIComponent(found.at(-1)?.id ?? '')}`;
 }
 

@@ -9,6 +9,8 @@ VERSIONS = {"compute": "compute 2.98", "volumev3": "volume 3.67"}
 STORES = ("rbd", "nfs", "lvm")
 # Keystone 27 ends a list here, and says so only with list_limit set.
 KEYSTONE_MAX_DB_LIMIT = 1000
+# A tenth of the default of api.max_limit, which an operator may lower.
+NOVA_SMALLEST_PAGE = 100
 
 
 class Refused(Failure):
@@ -76,6 +78,10 @@ class Cloud:
             page = self.call("GET", service, f"{path}?{urlencode(filters)}")
             if page.get("truncated") and any(each["id"] == filters.get("marker") for each in page[key]):
                 raise Failure(f"Keystone truncates the list of {key}; raise or remove list_limit in keystone.conf")
+            if key == "servers":
+                # After a marker that is still being scheduled, Nova starts over with the scheduled instances.
+                known = {each["id"] for each in found}
+                page[key] = [each for each in page[key] if each["id"] not in known]
             found += page[key]
             if not page[key] or not has_more(page, key):
                 break
@@ -108,6 +114,10 @@ class Cloud:
 
 def has_more(page: Json, key: str) -> bool:
     """Glance and Keystone have no list of links."""
+    # Nova counts an instance that is being scheduled twice and lists it once. The page is then short, and has no link.
+    building = sum(each.get("status") == "BUILD" for each in page[key]) if key == "servers" else 0
+    if building and len(page[key]) + building >= NOVA_SMALLEST_PAGE:
+        return True
     is_cut = page.get("truncated") or (key in ("domains", "projects") and len(page[key]) >= KEYSTONE_MAX_DB_LIMIT)
     return bool(is_cut) or "next" in page or any(link["rel"] == "next" for link in page.get(f"{key}_links", []))
 

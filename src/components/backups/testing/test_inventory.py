@@ -41,6 +41,12 @@ class InventoryTest(unittest.TestCase):
         vars(self.job.cloud).update(call=lambda *_: page)
         self.assertRaisesRegex(Failure, "list_limit", self.job.cloud.all, "identity", "/roles")
 
+    def test_lists_the_instances_after_a_page_that_one_in_build_has_cut_short(self) -> None:
+        servers = [{"id": str(number), "status": "ACTIVE" if number else "BUILD"} for number in range(1200)]
+        pages = {"": servers[:999], "marker=998": servers[999:]}
+        vars(self.job.cloud).update(call=lambda _method, _service, path: {"servers": pages[path.split("?")[1]]})
+        self.assertEqual(self.job.cloud.all("compute", "/servers/detail"), servers)
+
     def test_writes_only_the_records_that_change(self) -> None:
         self.job.inventory()
         self.assertEqual((self.statements, len(self.job.records.under("subject"))), (4, 1200))
