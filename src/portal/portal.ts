@@ -9,13 +9,13 @@ import { Expiring } from './expiring.ts';
 import { Guesses } from './guesses.ts';
 import type { Journal } from './journal.ts';
 import { Metrics } from './metrics.ts';
+import { listReads, stateReads } from './reads.ts';
+import type { Read } from './reads.ts';
 import { Screens } from './screens.ts';
 import type { OpenScreen } from './screens.ts';
 import { sealer } from './seal.ts';
 import type { Sealer } from './seal.ts';
 import { Setups } from './setups.ts';
-import { listReads, stateReads } from './reads.ts';
-import type { Read } from './reads.ts';
 import { shares } from './shares.ts';
 import type { Shares } from './shares.ts';
 
@@ -89,7 +89,7 @@ export function portalOf(settings: PortalSettings, world: World): Portal {
     loginShares: shares(2, { length: MOST_QUEUED_LOGINS, refusal: 'too-many-logins' }),
     userShares: shares(4),
     listReads: listReads(),
-    stateReads: stateReads(),
+    stateReads: stateReads(clock),
     projectTokens: new Expiring(clock),
     ended: new Expiring(clock),
     elsewhere: new Expiring(clock),

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { systemClock } from '../lib/system-clock.ts';
 import { STATE_READS, listReads, stateReads } from './reads.ts';
 import type { Read } from './reads.ts';
 
@@ -17,7 +18,7 @@ function held(lane: Read) {
 const settle = async () => new Promise((resolve) => setImmediate(resolve));
 
 it('refuses a waiting class at once beyond a short queue, in which a user has one place', async () => {
-  const { begun, ask, release } = held(stateReads());
+  const { begun, ask, release } = held(stateReads(systemClock));
   const anna = Array.from({ length: 10 }, async () => ask('anna'));
   const others = Array.from({ length: 10 }, async (_, index) => ask(`s${index}`));
   await settle();
@@ -25,6 +26,19 @@ it('refuses a waiting class at once beyond a short queue, in which a user has on
   release();
   expect((await Promise.all(others)).filter((outcome) => outcome === 'read')).toHaveLength(STATE_READS.waiting);
   await Promise.all(anna);
+});
+
+it('goes on with the next user while a read hangs, and still answers that one', async () => {
+  const turn = Promise.withResolvers<void>();
+  const { begun, ask, release } = held(stateReads({ sleep: async () => turn.promise }));
+  const asked = [ask('anna'), ask('anna'), ask('ben')];
+  await settle();
+  expect(begun).toEqual(['anna']);
+  turn.resolve();
+  await settle();
+  expect(begun).toEqual(['anna', 'ben']);
+  release();
+  expect(await Promise.all(asked)).toEqual(['read', 'read', 'read']);
 });
 
 it('leaves places for others beside a teacher, and reads no list for a client that has left', async () => {

@@ -1,6 +1,7 @@
 // Limits the reads that pages repeat by themselves. A class that waits for its desktops would otherwise queue in Nova until
 // every request times out, among them the teacher's Start all. No user can take all places.
 import { limiter } from '../lib/limit.ts';
+import type { Clock } from '../model/clock.ts';
 import { Refusal } from './refusal.ts';
 import { shares } from './shares.ts';
 
@@ -10,6 +11,8 @@ export type Read = <T>(userId: string, hasLeft: () => boolean, read: () => Promi
 const LISTS_AT_ONCE = 6;
 /** Beyond these, a page is refused at once and backs off. A longer queue would outlast its deadline. */
 export const STATE_READS = { atOnce: 1, waiting: 3 } as const;
+/** A read that takes longer goes on without its place: a frozen API worker must not keep every other screen closed. */
+const STATE_READ_TURN_MS = 3000;
 
 /** Of one project's desktops. They wait in turn. */
 export function listReads(): Read {
@@ -18,9 +21,15 @@ export function listReads(): Read {
 }
 
 /** Of one desktop, by a page that waits for its screen. */
-export function stateReads(): Read {
+export function stateReads(clock: Pick<Clock, 'sleep'>): Read {
   const [ofUser, turn] = [shares(1), shares(STATE_READS.atOnce, { length: STATE_READS.waiting, refusal: 'busy' })];
-  return async (userId, hasLeft, read) => ofUser(userId, async () => turn('', async () => unlessLeft(hasLeft, read)));
+  const begin = async <T>(read: () => Promise<T>): Promise<{ readonly answer: Promise<T> }> => {
+    const [answer, done] = [read(), new AbortController()];
+    await Promise.race([answer, clock.sleep(STATE_READ_TURN_MS, done.signal)]).finally(() => done.abort());
+    return { answer };
+  };
+  return async (userId, hasLeft, read) =>
+    ofUser(userId, async () => (await turn('', async () => begin(async () => unlessLeft(hasLeft, read)))).answer);
 }
 
 async function unlessLeft<T>(hasLeft: () => boolean, read: () => Promise<T>): Promise<T> {

@@ -51,7 +51,9 @@ async function showDesktops(portal: Portal, request: IncomingMessage): Promise<A
   const [login, project] = [requireLogin(portal, request), projectRoute(request)];
   const hasLeft = (): boolean => request.socket.destroyed;
   if (project === undefined) return json(200, await desktopsOf(portal, login, hasLeft));
-  const desktops = await portal.listReads(login.user.id, hasLeft, async () => desktopsInProject(portal, login, project));
+  const desktops = await portal.listReads(login.user.id, hasLeft, async () =>
+    desktopsInProject(portal, login, project),
+  );
   return json(200, { desktops, unread: 0 });
 }
 

@@ -206,7 +206,7 @@ function backendLines(ctx: HostContext, endpoint: Contributed<EndpointContributi
     ...common,
     ...(servesAlone(ctx, endpoint) ? oneServerLines() : [['balance', endpoint.balance]]),
     // Nobody works for a client that gave up while its request was waiting.
-    ...(endpoint.uwsgi === undefined ? [] : [['option', 'abortonclose']]),
+    ...(endpoint.uwsgi === undefined && endpoint.edge === undefined ? [] : [['option', 'abortonclose']]),
     // uWSGI closes the connection after each response without announcing it. HAProxy would reuse it and then drop the client.
     ...(endpoint.mode === 'http' ? [['option', 'http-server-close']] : []),
     ...(endpoint.pretendKeepAlive === true ? [['option', 'http-pretend-keepalive']] : []),
