@@ -47,13 +47,13 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
   const lab = await site.lab();
   await Promise.all(CONTROLLERS.map(async (host) => site.on(host, QEMU)));
   await site.sql(TO_QEMU);
-  await warmUp(site, lab);
+  await switchUnused(site, lab, 'stop');
   await stopDesktops(site, lab);
+  await warmUp(site, lab);
   const queues = await replicatedQueues(site);
   const addresses = await Promise.all(CONTROLLERS.map(async (host) => site.on(host, 'ip -o address')));
   const edge = CONTROLLERS.find((_, index) => addresses[index]?.includes(` ${EDGE}/`)) ?? '';
   const users = await site.sql("SELECT name FROM keystone.local_user WHERE name REGEXP '^s[0-9]{3}$'");
-  await switchUnused(site, lab, 'stop');
   await noteLoad(site, `${size.name}.class`);
   const students = attend(lab, users);
   try {
@@ -86,15 +86,16 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
 async function warmUp(site: Site, lab: Lab): Promise<void> {
   const { admin } = await apiOf(lab);
   const body = { remote_console: { protocol: 'vnc', type: 'novnc' } };
-  const ids = (await site.instances(`NOT ${DESKTOPS}`)).slice(0, 20);
+  const workers = CONTROLLERS.length * apiProcesses(lab.cluster);
+  const ids = (await site.instances(`NOT ${DESKTOPS}`)).slice(0, workers);
   await until("Nova's API workers have their queues", 5, async () => {
-    await Promise.all(
+    if ((await replicatedQueues(site)).filter((queue) => queue.includes(':nova-api:')).length >= workers) return true;
+    await Promise.allSettled(
       ids.map(async (id) =>
         admin.request('compute', { method: 'POST', path: `/servers/${id}/remote-consoles`, version: '2.6', body }),
       ),
     );
-    const queues = (await replicatedQueues(site)).filter((queue) => queue.includes(':nova-api:'));
-    return queues.length >= CONTROLLERS.length * apiProcesses(lab.cluster);
+    return false;
   });
 }
 
