@@ -11,15 +11,18 @@ import { askPortal } from './peers.ts';
 import type { World } from './portal.ts';
 import { sealer } from './seal.ts';
 
-const PERIOD_MS = 60_000;
+/** Every control host lists all running desktops, which takes one of Nova's API workers seconds for a few hundred. */
+const PAUSE = { leastMs: 60_000, mostMs: 600_000, timesLastCheck: 20 };
 
 export async function stopIdleForever(settings: IdleSettings, world: World): Promise<never> {
   world.journal('started', { portals: settings.portals.length });
   for (;;) {
+    const began = world.clock.monotonic();
     await stopIdle(settings, world).catch((error: unknown) =>
       world.journal('idle-check-failed', { reason: reasonOf(error) }),
     );
-    await world.clock.sleep(PERIOD_MS);
+    const share = (world.clock.monotonic() - began) * PAUSE.timesLastCheck;
+    await world.clock.sleep(Math.min(PAUSE.mostMs, Math.max(PAUSE.leastMs, share)));
   }
 }
 
