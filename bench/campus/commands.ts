@@ -28,7 +28,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
 };
 
 export async function timeCommand(site: Site, size: Size, name: string): Promise<void> {
-  const { flags = '', check, runs = 3, codes = [0] } = COMMANDS[name] ?? {};
+  const { flags = '', check, runs = size.runs, codes = [0] } = COMMANDS[name] ?? {};
   const command = `${name}${flags} --json`;
   const { peakMiB, stdout } = await site.hastack(command, { memory: true, codes });
   await check?.(site, stdout);
