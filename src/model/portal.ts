@@ -151,6 +151,11 @@ export const SCREEN_TIMES = {
   retry: { firstMs: 500, mostMs: 8000 },
 } as const;
 
+/** As a course names a student's project. */
+export function isNamedAfter(project: string, user: string): boolean {
+  return `-${project}`.toLowerCase().endsWith(`-${user.toLowerCase()}`);
+}
+
 export interface ScreenNotice {
   /** Other users who have this screen open. */
   readonly others: readonly string[];

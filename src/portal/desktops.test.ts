@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DESKTOP_ACTIONS, PORTAL_ROUTES, desktopPath, projectPath } from '../model/portal.ts';
 import type { DesktopList, DesktopRef, ProjectList } from '../model/portal.ts';
+import { LISTS_AT_ONCE } from './reads.ts';
 import { addCourse, desktopIn } from './testing/fake-cloud.ts';
 import { refOf, twoPortals } from './testing/portals.ts';
 import type { Portals } from './testing/portals.ts';
@@ -28,6 +29,20 @@ describe('desktops', () => {
     expect(await labels('Anna')).toEqual(['algo-anna own']);
     expect(await labels('algo-07')).toEqual(['algo-07 own']);
     expect(await labels('teacher')).toEqual(['algo-07 07', 'algo-anna anna', 'algo-ben ben']);
+  });
+
+  it('are listed for the teacher while her class waits for Nova', async () => {
+    await using p = await twoPortals();
+    const students = addCourse(p.cloud, 'lab', 10).map(({ tenant_id: name }) => name);
+    const { promise: slow, resolve } = Promise.withResolvers<void>();
+    const waiting: string[] = [];
+    p.cloud.onList = async (project) => (students.includes(project) ? (waiting.push(project), slow) : undefined);
+    const lists = students.map(async (student) => listOf(p, student));
+    await expect.poll(() => p.cloud.tokens.size).toBe(2 * students.length);
+    expect((await p.a.get(projectPath('algo-anna'), await p.a.logIn('teacher'))).status).toBe(200);
+    expect(waiting).toHaveLength(LISTS_AT_ONCE.own);
+    resolve();
+    expect((await Promise.all(lists)).flatMap(({ desktops }) => desktops)).toHaveLength(students.length);
   });
 
   it("give no route to another's desktop, also after the teacher has used this portal", async () => {

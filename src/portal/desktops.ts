@@ -1,7 +1,7 @@
 // A user's desktops as the page shows them: those of every project in which she has a role.
 // The portal knows no teachers. Whoever is a member of other students' projects gets the class view.
 import { limiter } from '../lib/limit.ts';
-import { DESKTOP_METADATA } from '../model/portal.ts';
+import { DESKTOP_METADATA, isNamedAfter } from '../model/portal.ts';
 import type { Desktop, DesktopList } from '../model/portal.ts';
 import { byName, projectsOf } from './keystone.ts';
 import { listDesktops, stateOf, stopAfterOf } from './nova.ts';
@@ -16,7 +16,7 @@ const PROJECTS_AT_ONCE = 4;
 export async function desktopsOf(portal: Portal, login: Login, hasLeft: () => boolean): Promise<DesktopList> {
   const limit = limiter(PROJECTS_AT_ONCE);
   const read = async (project: string): Promise<readonly Desktop[]> =>
-    hasLeft() ? [] : portal.listReads(login.user.id, hasLeft, async () => desktopsInProject(portal, login, project));
+    hasLeft() ? [] : desktopsInProject(portal, login, { project, hasLeft });
   const projects = await projectsOf(portal, login);
   const results = await Promise.allSettled(projects.map(async ({ id }) => limit(async () => read(id))));
   const failures = results.flatMap((result) => (result.status === 'rejected' ? [refusalFor(result.reason)] : []));
@@ -26,11 +26,17 @@ export async function desktopsOf(portal: Portal, login: Login, hasLeft: () => bo
   return { desktops, unread: failures.length };
 }
 
-export async function desktopsInProject(portal: Portal, login: Login, project: string): Promise<readonly Desktop[]> {
+export async function desktopsInProject(
+  portal: Portal,
+  login: Login,
+  { project, hasLeft }: { readonly project: string; readonly hasLeft: () => boolean },
+): Promise<readonly Desktop[]> {
   try {
     const session = await projectSession(portal, login, project);
     const place = { projectName: session.projectName, userName: login.user.name };
-    return (await listDesktops(session)).map((server) => describe(portal, server, place)).toSorted(byName);
+    const inTurn = portal.listReads[isNamedAfter(place.projectName, place.userName) ? 'own' : 'others'];
+    const servers = await inTurn(login.user.id, hasLeft, async () => listDesktops(session));
+    return servers.map((server) => describe(portal, server, place)).toSorted(byName);
   } catch (error) {
     // Her role there does not allow reading instances, or has just been revoked.
     if (['forbidden', 'not-found'].includes(refusalFor(error).code)) return [];

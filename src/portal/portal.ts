@@ -9,7 +9,7 @@ import { Expiring } from './expiring.ts';
 import { Guesses } from './guesses.ts';
 import type { Journal } from './journal.ts';
 import { Metrics } from './metrics.ts';
-import { listReads, stateReads } from './reads.ts';
+import { LISTS_AT_ONCE, listReads, stateReads } from './reads.ts';
 import type { Read } from './reads.ts';
 import { Screens } from './screens.ts';
 import type { OpenScreen } from './screens.ts';
@@ -64,7 +64,7 @@ export interface Portal extends World {
   readonly loginShares: Shares;
   /** By user: calls to the cloud. */
   readonly userShares: Shares;
-  readonly listReads: Read;
+  readonly listReads: Readonly<Record<keyof typeof LISTS_AT_ONCE, Read>>;
   readonly stateReads: Read;
   /** By session and project. */
   readonly projectTokens: Expiring<ProjectToken>;
@@ -88,7 +88,7 @@ export function portalOf(settings: PortalSettings, world: World): Portal {
     passwordChecks: limiter(4),
     loginShares: shares(2, { length: MOST_QUEUED_LOGINS, refusal: 'too-many-logins' }),
     userShares: shares(4),
-    listReads: listReads(),
+    listReads: { own: listReads(LISTS_AT_ONCE.own), others: listReads(LISTS_AT_ONCE.others) },
     stateReads: stateReads(clock),
     projectTokens: new Expiring(clock),
     ended: new Expiring(clock),

@@ -42,7 +42,7 @@ it('goes on with the next user while a read hangs, and still answers that one', 
 });
 
 it('leaves places for others beside a teacher, and reads no list for a client that has left', async () => {
-  const { begun, ask, release } = held(listReads());
+  const { begun, ask, release } = held(listReads(6));
   let hasLeft = false;
   const teacher = Array.from({ length: 6 }, async () => ask('teacher'));
   const students = ['a', 'b', 'c'].map(async (user) => ask(user, () => hasLeft));

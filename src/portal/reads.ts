@@ -7,16 +7,19 @@ import { shares } from './shares.ts';
 
 export type Read = <T>(userId: string, hasLeft: () => boolean, read: () => Promise<T>) => Promise<T>;
 
-/** Two more than a teacher's page asks for. */
-const LISTS_AT_ONCE = 6;
+/**
+ * Students' own projects have a queue apart, or a teacher would wait behind her whole class for each of its projects.
+ * Of the others, a user takes at most the four that a page asks for.
+ */
+export const LISTS_AT_ONCE = { own: 2, others: 5 } as const;
 /** Beyond these, a page is refused at once and backs off. A longer queue would outlast its deadline. */
 export const STATE_READS = { atOnce: 1, waiting: 3 } as const;
 /** A read that takes longer goes on without its place: a frozen API worker must not keep every other screen closed. */
 const STATE_READ_TURN_MS = 3000;
 
 /** Of one project's desktops. They wait in turn. */
-export function listReads(): Read {
-  const [ofUser, turn] = [shares(4), limiter(LISTS_AT_ONCE)];
+export function listReads(atOnce: number): Read {
+  const [ofUser, turn] = [shares(4), limiter(atOnce)];
   return async (userId, hasLeft, read) => ofUser(userId, async () => turn(async () => unlessLeft(hasLeft, read)));
 }
 

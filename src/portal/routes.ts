@@ -51,10 +51,7 @@ async function showDesktops(portal: Portal, request: IncomingMessage): Promise<A
   const [login, project] = [requireLogin(portal, request), projectRoute(request)];
   const hasLeft = (): boolean => request.socket.destroyed;
   if (project === undefined) return json(200, await desktopsOf(portal, login, hasLeft));
-  const desktops = await portal.listReads(login.user.id, hasLeft, async () =>
-    desktopsInProject(portal, login, project),
-  );
-  return json(200, { desktops, unread: 0 });
+  return json(200, { desktops: await desktopsInProject(portal, login, { project, hasLeft }), unread: 0 });
 }
 
 async function showDesktop(portal: Portal, request: IncomingMessage, { project, id }: DesktopRef): Promise<Answer> {

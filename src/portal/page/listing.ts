@@ -1,6 +1,7 @@
 // What the page knows of the user's projects, and which of them to read next. Pure.
 // Only a desktop names its course, so a project that has shown none is taken for part of the course that its name begins with.
 import type { PortalRefusal } from '../../model/portal-refusal.ts';
+import { isNamedAfter } from '../../model/portal.ts';
 import type { Desktop, PortalProject } from '../../model/portal.ts';
 
 export interface Reading {
@@ -52,8 +53,8 @@ export function sortedProjects(listing: Listing): readonly Sorted[] {
     const courses = reading?.desktops.map(courseOf) ?? [];
     const course =
       courses.find((name) => name !== undefined) ?? longestFirst.find((name) => project.name.startsWith(`${name}-`));
-    const isNamedAfterUser = `-${project.name}`.toLowerCase().endsWith(`-${listing.user.toLowerCase()}`);
-    return { ...project, reading, course, isOwn: isNamedAfterUser || courses.includes(undefined) };
+    const isOwn = isNamedAfter(project.name, listing.user) || courses.includes(undefined);
+    return { ...project, reading, course, isOwn };
   });
 }
 
