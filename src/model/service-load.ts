@@ -21,7 +21,8 @@ const COST = {
   // Its IDL, and one more while it reconnects (Neutron, impl_idl_ovn.py).
   neutronProcess: { southbound: 2 },
   // nova-compute reaches the database through the conductor, and Placement, Neutron, Glance and Cinder through HAProxy.
-  computeHost: { broker: 4, queues: 2, cache: 2, balancer: 4 },
+  // Its periodic check of all instances at once fills the pool of 30 senders (docs/reference/measurements.md, Campus).
+  computeHost: { broker: 32, queues: 2, cache: 2, balancer: 4 },
   // ovn-controller, and two processes of the metadata agent.
   ovnHost: { southbound: 3 },
   // The Open vSwitch agent listens to a dozen topics, each with its own connection (Neutron, agent/rpc.py).
