@@ -7,8 +7,6 @@ import { listAll } from './pages.ts';
 import type { Session } from './session.ts';
 
 const VERSION = '2.64';
-/** Nova sends no more at once, whatever is asked for. */
-const PAGE = 1000;
 /** RUNNING and PAUSED in nova/compute/power_state.py. */
 const LIVE_POWER_STATES: ReadonlySet<number | undefined> = new Set([1, 3]);
 
@@ -91,7 +89,7 @@ export async function listFlavoredInstances(session: Session): Promise<readonly 
 }
 
 async function listServers(session: Session, signal?: AbortSignal, filter = ''): Promise<readonly Server[]> {
-  const path = `/servers/detail?all_tenants=true&limit=${PAGE}${filter}`;
+  const path = `/servers/detail?all_tenants=true${filter}`;
   return listAll<Server>(session, 'compute', { path, key: 'servers', version: VERSION, signal });
 }
 

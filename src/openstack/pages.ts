@@ -12,13 +12,17 @@ const MOST_PAGES = 10_000;
 /** Keystone 27 ends these lists at max_db_limit, and says so only with list_limit set (get_limit_or_max in driver_hints.py). */
 const CUT_BY_KEYSTONE = /^\/(?:domains|projects|users|groups)(?:\?|$)/;
 const MAX_DB_LIMIT = 1000;
-/** A tenth of the default of api.max_limit, which an operator may lower. */
-const NOVA_SMALLEST_PAGE = 100;
+const SERVER_DETAILS = '/servers/detail';
+/** A busy Nova needs longer for its default of 1,000 than the load balancers wait. */
+const NOVA_PAGE = 200;
 
 type Page = readonly { readonly id?: string; readonly status?: string }[];
 
 export async function listAll<T>(session: Session, service: Service, call: ListCall): Promise<readonly T[]> {
-  const { key, ...first } = call;
+  const { key, ...asked } = call;
+  const first = asked.path.startsWith(SERVER_DETAILS)
+    ? { ...asked, path: withQuery(asked.path, `limit=${NOVA_PAGE}`) }
+    : asked;
   const items: T[] = [];
   let path: string | undefined = first.path;
   for (let page = 0; path !== undefined && page < MOST_PAGES; page += 1) {
@@ -53,11 +57,16 @@ function withoutRepeats(listed: Page, earlier: Page): Page {
  * (get_all in nova/compute/api.py).
  */
 function unannounced(path: string, found: Page): string | undefined {
-  const building = path.startsWith('/servers/detail') ? found.filter(({ status }) => status === 'BUILD').length : 0;
-  const isCutByNova = building > 0 && found.length + building >= NOVA_SMALLEST_PAGE;
+  const building = path.startsWith(SERVER_DETAILS) ? found.filter(({ status }) => status === 'BUILD').length : 0;
+  // Half a page allows for a lowered api.max_limit.
+  const isCutByNova = building > 0 && found.length + building >= NOVA_PAGE / 2;
   const isCutByKeystone = found.length >= MAX_DB_LIMIT && CUT_BY_KEYSTONE.test(path);
   if (!isCutByNova && !isCutByKeystone) return undefined;
-  return `${path}${path.includes('?') ? '&' : '?'}marker=${encodeURIComponent(found.at(-1)?.id ?? '')}`;
+  return withQuery(path, `marker=${encodeURIComponent(found.at(-1)?.id ?? '')}`);
+}
+
+function withQuery(path: string, parameter: string): string {
+  return `${path}${path.includes('?') ? '&' : '?'}${parameter}`;
 }
 
 function truncated(key: string, count: number): HastackError {

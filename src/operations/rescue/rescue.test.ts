@@ -57,7 +57,7 @@ function answer({ method = 'GET', path, body }: ApiCall): unknown {
     return { pools: [{ name: 'campus@rbd#rbd', capabilities: { storage_protocol: 'ceph' } }] };
   if (path.startsWith('/os-services')) return { services: [{ cluster: 'campus@rbd' }] };
   if (path === '/volumes/detail') return { volumes };
-  if (path === '/servers/detail') return { servers };
+  if (path.startsWith('/servers/detail')) return { servers };
   if (path === '/images/debian') return { name: 'debian', os_hidden: false, hw_firmware_type: 'uefi' };
   if (path.endsWith('/action')) return Object.assign(volumes[0] ?? {}, { image: made?.['metadata'] });
   if (method === 'POST') {

@@ -9,8 +9,8 @@ VERSIONS = {"compute": "compute 2.98", "volumev3": "volume 3.67"}
 STORES = ("rbd", "nfs", "lvm")
 # Keystone 27 ends a list here, and says so only with list_limit set.
 KEYSTONE_MAX_DB_LIMIT = 1000
-# A tenth of the default of api.max_limit, which an operator may lower.
-NOVA_SMALLEST_PAGE = 100
+# A busy Nova needs longer for its default of 1,000 than the load balancers wait.
+NOVA_PAGE = 200
 
 
 class Refused(Failure):
@@ -74,6 +74,8 @@ class Cloud:
     def all(self, service: str, path: str, **filters: object) -> list[Json]:
         key = path.split("/")[1].replace("-", "_")
         found: list[Json] = []
+        if key == "servers":
+            filters["limit"] = NOVA_PAGE
         while service in self.settings.endpoints:
             page = self.call("GET", service, f"{path}?{urlencode(filters)}")
             if page.get("truncated") and any(each["id"] == filters.get("marker") for each in page[key]):
@@ -116,7 +118,8 @@ def has_more(page: Json, key: str) -> bool:
     """Glance and Keystone have no list of links."""
     # Nova counts an instance that is being scheduled twice and lists it once. The page is then short, and has no link.
     building = sum(each.get("status") == "BUILD" for each in page[key]) if key == "servers" else 0
-    if building and len(page[key]) + building >= NOVA_SMALLEST_PAGE:
+    # Half a page allows for a lowered api.max_limit.
+    if building and len(page[key]) + building >= NOVA_PAGE / 2:
         return True
     is_cut = page.get("truncated") or (key in ("domains", "projects") and len(page[key]) >= KEYSTONE_MAX_DB_LIMIT)
     return bool(is_cut) or "next" in page or any(link["rel"] == "next" for link in page.get(f"{key}_links", []))

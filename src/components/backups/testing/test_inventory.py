@@ -42,8 +42,8 @@ class InventoryTest(unittest.TestCase):
         self.assertRaisesRegex(Failure, "list_limit", self.job.cloud.all, "identity", "/roles")
 
     def test_lists_the_instances_after_a_page_that_one_in_build_has_cut_short(self) -> None:
-        servers = [{"id": str(number), "status": "ACTIVE" if number else "BUILD"} for number in range(1200)]
-        pages = {"": servers[:999], "marker=998": servers[999:]}
+        servers = [{"id": str(number), "status": "ACTIVE" if number else "BUILD"} for number in range(300)]
+        pages = {"limit=200": servers[:199], "limit=200&marker=198": servers[199:]}
         vars(self.job.cloud).update(call=lambda _method, _service, path: {"servers": pages[path.split("?")[1]]})
         self.assertEqual(self.job.cloud.all("compute", "/servers/detail"), servers)
 
