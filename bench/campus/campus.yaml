@@ -30,7 +30,11 @@ services:
   gnocchi: { hosts: [aux1] }
   valkey: { hosts: [aux1] }
 config:
-  nova-compute.conf: { DEFAULT: { compute_driver: fake.FakeDriverWithoutFakeNodes } }
+  nova-compute.conf:
+    DEFAULT:
+      compute_driver: fake.FakeDriverWithoutFakeNodes
+      # Fake guests never change their state, and checking 1,000 of them takes a third of a core.
+      sync_power_state_interval: -1
   # Without guests these agents have no work, and on 30 hosts they would take 9 GiB.
   neutron-ovn-metadata-agent.service: &idle { Service: { ExecStart: ['', /usr/bin/sleep infinity], Type: simple } }
   ceilometer-agent-compute.service: *idle
