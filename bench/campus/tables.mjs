@@ -24,9 +24,11 @@ const TIMES = [
 const STATES = [
   ['3 compute hosts', 'small.empty'],
   ['With 100 instances', 'small.idle'],
-  ['30 compute hosts, 100 instances', 'large.empty'],
+  ['Before the lesson, with its unused services stopped', 'small.class'],
+  ['With 20 screens', 'small.screens'],
+  ['30 compute hosts just after their deployment, 100 instances', 'large.empty'],
   ['With 1,000 instances', 'large.idle'],
-  ['Before the lesson, with its unused services stopped', 'large.class'],
+  ['With 1,000 instances, before the lesson', 'large.class'],
   ['With 200 screens', 'large.screens'],
 ];
 
@@ -34,15 +36,15 @@ export function timeRows(figures) {
   const rows = TIMES.map(([title, name, field = 'seconds']) => {
     const both = ['small', 'large'].map((size) => figures[`${size}.${name}`]);
     const [small, large] = both.map((figure) => figure?.[field]);
-    if (small === undefined) return [title, '', time(large), '', ''];
-    const memory = both[0].peakMiB === undefined ? '' : `${both.map(({ peakMiB }) => whole(peakMiB)).join(', ')} MiB`;
-    return [title, time(small), time(large), (large / small).toFixed(1), memory];
+    const peaks = both.flatMap((figure) => figure?.peakMiB ?? []);
+    const memory = peaks.length === 0 ? '' : `${peaks.map(whole).join(', ')} MiB`;
+    return [title, time(small), time(large), small && large ? (large / small).toFixed(1) : '', memory];
   });
   return [['', 'Small', 'Large', 'Factor', 'Peak memory'], ...rows];
 }
 
 export function loadRows(figures) {
-  const rows = STATES.map(([title, name]) => {
+  const rows = STATES.filter(([, name]) => name in figures).map(([title, name]) => {
     const { cores, memoryMiB, database, messaging, cache, queues } = figures[name];
     return [title, cores.toFixed(2), ...[memoryMiB, database, messaging, cache, queues].map(whole)];
   });
@@ -65,6 +67,7 @@ export function rallyRows(figures) {
 }
 
 function time(seconds) {
+  if (seconds === undefined) return '';
   return `${seconds.toFixed(seconds < 10 ? 1 : 0)} s`;
 }
 
