@@ -32,7 +32,7 @@ export async function listAll<T>(session: Session, service: Service, call: ListC
     const found = key === 'servers' ? withoutRepeats(listed, items as Page) : listed;
     const isRepeated: boolean = service === 'identity' && ignoresMarker(path, found);
     if (!isRepeated) items.push(...(found as readonly T[]));
-    const next: string | undefined = isRepeated ? undefined : (nextOf(answer) ?? unannounced(first.path, found));
+    const next: string | undefined = isRepeated ? undefined : (nextOf(answer) ?? unannounced(first.path, listed));
     if (next === undefined && answer['truncated'] === true) throw truncated(key, items.length);
     path = next === undefined ? undefined : `${first.path.split('?')[0]}${queryOf(next)}`;
   }

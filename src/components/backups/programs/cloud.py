@@ -80,15 +80,12 @@ class Cloud:
             page = self.call("GET", service, f"{path}?{urlencode(filters)}")
             if page.get("truncated") and any(each["id"] == filters.get("marker") for each in page[key]):
                 raise Failure(f"Keystone truncates the list of {key}; raise or remove list_limit in keystone.conf")
-            if key == "servers":
-                # After a marker that is still being scheduled, Nova starts over with the scheduled instances.
-                known = {each["id"] for each in found}
-                page[key] = [each for each in page[key] if each["id"] not in known]
             found += page[key]
             if not page[key] or not has_more(page, key):
                 break
             filters["marker"] = page[key][-1]["id"]
-        return found
+        # After a marker that is still being scheduled, Nova starts over with the scheduled instances.
+        return list({each["id"]: each for each in found}.values()) if key == "servers" else found
 
     def create(self, service: str, path: str, fields: Json) -> Json:
         kind = path.split("/")[1].removeprefix("os-").replace("-", "_")[:-1]

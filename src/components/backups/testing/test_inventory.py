@@ -43,7 +43,7 @@ class InventoryTest(unittest.TestCase):
 
     def test_lists_the_instances_after_a_page_that_one_in_build_has_cut_short(self) -> None:
         servers = [{"id": str(number), "status": "ACTIVE" if number else "BUILD"} for number in range(300)]
-        pages = {"limit=200": servers[:199], "limit=200&marker=198": servers[199:]}
+        pages = {"limit=200": servers[:199], "limit=200&marker=198": servers[150:]}
         vars(self.job.cloud).update(call=lambda _method, _service, path: {"servers": pages[path.split("?")[1]]})
         self.assertEqual(self.job.cloud.all("compute", "/servers/detail"), servers)
 
