@@ -57,6 +57,8 @@ async function installRally(site: Site): Promise<void> {
 command -v rally || { apt-get update -qq; apt-get install -y -qq --no-install-recommends rally python3-rally-openstack; }
 cat >cloud.json <<'END'\n${JSON.stringify(cloud)}\nEND
 cat >task.yaml <<'END'\n${readFileSync(join(import.meta.dirname, 'rally-task.yaml'), 'utf8')}END
+# Debian's package writes an invalid URL.
+printf '[database]\\nconnection = sqlite:////root/rally.db\\n' >/etc/rally/rally.conf
 rally db recreate && rally deployment create --file cloud.json --name bench`,
     900,
   );
