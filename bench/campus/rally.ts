@@ -22,8 +22,10 @@ const WARM_UP = 1 / 4;
 const ROUNDS = 2;
 const CLIENT = 'mq1';
 const MESSAGING = { ctl1: "'nova-*' 'neutron-*'", cmp01: 'nova-compute' };
-/** A queue cannot change its type. */
-const DELETE_QUEUES = `rabbitmqctl -q eval '[rabbit_amqqueue:delete(Q, false, false, <<"bench">>) || Q <- rabbit_amqqueue:list()].' >/dev/null`;
+/** A queue cannot change its type, nor an exchange its durability. */
+const DELETE_QUEUES = `rabbitmqctl -q eval '[rabbit_amqqueue:delete(Q, false, false, <<"bench">>) || Q <- rabbit_amqqueue:list()],
+[rabbit_exchange:delete(X, false, <<"bench">>) || {resource, _, _, Name} = X <- rabbit_exchange:list_names(),
+  Name =/= <<>>, string:prefix(Name, "amq.") =:= nomatch].' >/dev/null`;
 
 export async function compareSettings(campus: Site): Promise<void> {
   const site = new Site(join(campus.directory, 'tuning'), 'tuning.yaml');
