@@ -1,11 +1,9 @@
 // The start of a lesson: the class logs in, the teacher starts all desktops in Chromium, and the edge's host loses power.
 import { deepStrictEqual } from 'node:assert';
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
-import { parse } from 'yaml';
 import { apiProcesses } from '../../src/components/nova/names.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import { inLab } from '../../src/lab/namespace.ts';
@@ -142,14 +140,10 @@ function attend(lab: Lab, users: readonly string[]): { state(): ClassState; leav
 
 /** Seconds from her log-in to the first desktop of the class, and from Start all until Nova has started the last one. */
 async function teach(site: Site, lab: Lab, size: Size): Promise<{ classSeconds: number; startSeconds: number }> {
-  const passwords = parse(readFileSync(join(lab.stateDir, 'credentials', 'users.yaml'), 'utf8')) as Record<
-    string,
-    string
-  >;
   const browser = await openBrowser([], { netnsPath: lab.names.netnsPath, directory: site.directory });
   try {
     const teacher = await visit(browser, ORIGIN);
-    await teacher.logIn('teacher', passwords['Default/teacher'] ?? '');
+    await teacher.logIn('teacher', await site.password('teacher'));
     const began = performance.now();
     await teacher.page.locator('li .monitor').first().waitFor();
     const classSeconds = (performance.now() - began) / 1000;

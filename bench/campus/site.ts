@@ -2,7 +2,7 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import process from 'node:process';
-import { parseDocument } from 'yaml';
+import { parse, parseDocument } from 'yaml';
 import type { Document } from 'yaml';
 import { consoleRun } from '../../src/lab/console.ts';
 import type { Lab } from '../../src/lab/context.ts';
@@ -88,6 +88,12 @@ export class Site {
 
   async lab(): Promise<Lab> {
     return labOf(this.spec);
+  }
+
+  /** Of a user in `cloud:`. */
+  async password(user: string): Promise<string> {
+    const file = join((await this.lab()).stateDir, 'credentials', 'users.yaml');
+    return (parse(readFileSync(file, 'utf8')) as Record<string, string>)[`Default/${user}`] ?? '';
   }
 
   async on(host: string, text: string, timeout = 300): Promise<string> {
