@@ -68,7 +68,7 @@ rally db recreate && rally deployment create --file cloud.json --name bench`,
 
 async function configure(site: Site, parts: readonly FileOverrides[]): Promise<void> {
   site.edit((spec) => {
-    spec.set('lab', spec.createNode({}));
+    spec.deleteIn(['lab', 'config']);
     for (const [file, sections] of parts.flatMap((part) => Object.entries(part)))
       for (const [section, options] of Object.entries(sections))
         for (const [option, value] of Object.entries(options))

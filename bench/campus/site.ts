@@ -71,9 +71,15 @@ export class Site {
   /** Rejects unless it exits with one of `codes`. Sampling its `memory` slows it down. */
   async hastack(command: string, { memory = false, codes = [0] }: Running = {}): Promise<Outcome> {
     const words = [...command.split(' '), '--lab', this.spec];
+    let latest = '';
+    using _progress = setInterval(
+      () => console.log(`  ${command}: ${latest.trim().split('\n').at(-1)?.slice(0, 160)}`),
+      60_000,
+    );
     const outcome: Outcome = await this.#meter.run([process.execPath, PROGRAM, ...words], {
       memory,
       timeoutSeconds: 7200,
+      onOutput: (text: string) => void (latest = text),
     });
     if (codes.includes(outcome.code)) return outcome;
     const failedChecks = outcome.stdout.match(/\{[^{}]*"ok": ?false[^{}]*\}/g)?.join('\n');

@@ -17,6 +17,9 @@ hosts:
 services: { cinder: false, heat: false, horizon: false }
 config:
   nova-compute.conf: { DEFAULT: { compute_driver: fake.FakeDriverWithoutFakeNodes } }
+# Debian's 40 API workers do not fit in a twin's default.
+lab:
+  memory: 16G
 cloud:
   flavors:
     tiny: { vcpus: 1, ram: 128M, disk: 1 }

@@ -24,13 +24,16 @@ export class Meter {
   }
 
   /** {code, seconds, cpuSeconds, peakMiB?, stdout, stderr} */
-  async run(argv, { memory = false, timeoutSeconds = 900, env = process.env } = {}) {
+  async run(argv, { memory = false, timeoutSeconds = 900, env = process.env, onOutput = (_text) => {} } = {}) {
     const before = cpuSeconds(this.group);
     const started = performance.now();
     const child = spawn('sh', ['-c', JOIN, 'meter', this.group, ...argv], { env, stdio: ['ignore', 'pipe', 'pipe'] });
     const texts = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'])
-      child[name].setEncoding('utf8').on('data', (text) => (texts[name] += text));
+      child[name]
+        .setEncoding('utf8')
+        .on('data', (text) => (texts[name] += text))
+        .on('data', onOutput);
     let peak = 0;
     const sampler = memory ? setInterval(() => (peak = Math.max(peak, this.#proportional())), SAMPLE_MS) : undefined;
     const late = setTimeout(() => this.end(), timeoutSeconds * 1000);

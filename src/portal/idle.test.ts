@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DESKTOP_METADATA } from '../model/portal.ts';
-import { stopIdle } from './idle.ts';
+import { stopIdle, stopIdleForever } from './idle.ts';
 import { PASSWORD, desktopIn } from './testing/fake-cloud.ts';
 import { refOf, twoPortals } from './testing/portals.ts';
 import type { Portals } from './testing/portals.ts';
@@ -9,11 +9,15 @@ import { SECRET } from './testing/settings.ts';
 const HALF_HOUR = { [DESKTOP_METADATA.stopAfter]: '1800' };
 
 /** The IDs of the desktops that were stopped. */
-async function check({ a, b, cloud, world }: Portals): Promise<readonly string[]> {
+async function check(p: Portals): Promise<readonly string[]> {
+  await stopIdle(settingsOf(p), p.world);
+  return p.cloud.actions.splice(0).map(({ id }) => id);
+}
+
+function settingsOf({ a, b, cloud }: Portals) {
   const account = { user: 'root', password: PASSWORD, project: 'admin' };
   const api = { identity: cloud.url, compute: cloud.url };
-  await stopIdle({ secret: SECRET, api, account, portals: [a.internal, b.internal] }, world);
-  return cloud.actions.splice(0).map(({ id }) => id);
+  return { secret: SECRET, api, account, portals: [a.internal, b.internal] };
 }
 
 describe('idle desktops', () => {
@@ -58,6 +62,22 @@ describe('idle desktops', () => {
     await expect(p.a.screen(refOf(p.cloud.servers[0]), cookie)).rejects.toThrow('502');
     await expect(p.a.screen(refOf(p.cloud.servers[1]), cookie)).rejects.toThrow('404');
     expect(await check(p)).toEqual([p.cloud.servers[1].id]);
+  });
+
+  it.each([
+    [1, 60],
+    [10, 200],
+    [45, 600],
+  ])('are checked again, after a check of %i s, in %i s', async (took, pause) => {
+    await using p = await twoPortals();
+    const clock = {
+      ...p.world.clock,
+      monotonic: () => (p.lines.some((line) => line.includes('idle-check-failed')) ? took * 1000 : 0),
+      sleep: async (ms: number) => Promise.reject(new Error(`paused for ${ms / 1000} s`)),
+    };
+    const settings = settingsOf(p);
+    const refused = { ...settings, account: { ...settings.account, password: 'wrong' } };
+    await expect(stopIdleForever(refused, { ...p.world, clock })).rejects.toThrow(`paused for ${pause} s`);
   });
 
   it('keep running while a portal is silent', async () => {
