@@ -8,6 +8,8 @@ import { join } from 'node:path';
 import process from 'node:process';
 
 const SAMPLE_MS = 50;
+/** Of one core, at most: a sample of many processes takes longer than the interval. */
+const SAMPLING_SHARE = 0.1;
 const JOIN = 'echo $$ >"$1/cgroup.procs"; shift; exec "$@"';
 
 /** Root of the cgroup v2 tree, also where v1 is beside it. */
@@ -35,7 +37,14 @@ export class Meter {
         .on('data', (text) => (texts[name] += text))
         .on('data', onOutput);
     let peak = 0;
-    const sampler = memory ? setInterval(() => (peak = Math.max(peak, this.#proportional())), SAMPLE_MS) : undefined;
+    let due = 0;
+    const sample = () => {
+      const began = performance.now();
+      if (began < due) return;
+      peak = Math.max(peak, this.#proportional());
+      due = began + (performance.now() - began) / SAMPLING_SHARE;
+    };
+    const sampler = memory ? setInterval(sample, SAMPLE_MS) : undefined;
     const late = setTimeout(() => this.end(), timeoutSeconds * 1000);
     const code = await new Promise((resolve, reject) => {
       child.once('error', reject);

@@ -66,7 +66,8 @@ export default component({
     { on: 'each', resources: (ctx) => (isMeasured(ctx.cluster) ? metricsTimer(ctx) : []) },
   ],
   health: () => [
-    { name: 'Valkey is in sync, and Sentinel has a majority', script: `${MEMBER} state` },
+    // Health checks run with low priority, so on a busy host the client alone takes seconds to start.
+    { name: 'Valkey is in sync, and Sentinel has a majority', script: `ANSWER_SECONDS=10 ${MEMBER} state` },
     // Advisory, or it would hold up the apply that raises the limit.
     { name: 'Valkey has memory for new measures', script: HAS_ROOM, advisory: true },
   ],

@@ -23,7 +23,7 @@ fail() { echo "$*" >&2; exit 1; }
 ask() {
   address=$1 number=$2
   shift 2
-  timeout 3 valkey-cli --tls --cacert "$CA_FILE" -h "$address" -p "$number" --raw "$@" </dev/null 2>/dev/null | tr -d '\r'
+  timeout "${ANSWER_SECONDS:-3}" valkey-cli --tls --cacert "$CA_FILE" -h "$address" -p "$number" --raw "$@" </dev/null 2>/dev/null | tr -d '\r'
 }
 
 # field NAME: of the answer to INFO on standard input.
