@@ -109,6 +109,7 @@ async function prepareLabRun(
   const stateRoot = labDirectory({ spec: request.spec, cluster: cluster.name, state: flags.state });
   const { ssh, knownHosts } = sshConfigForLab(cluster, options.stateDir);
   const { bmcAccess } = await import('../lab/bmc.ts');
+  const { twinsAtOnce } = await import('../lab/processors.ts');
   return {
     input: {
       ...common,
@@ -120,7 +121,7 @@ async function prepareLabRun(
       courseNames: courseNamesOf(loaded),
       positionOf: loaded.positionOf,
       stateRoot,
-      access: { ssh, knownHosts, bmc: await bmcAccess(lab) },
+      access: { ssh, knownHosts, hostsAtOnce: twinsAtOnce(), bmc: await bmcAccess(lab) },
       signal: world.interruptible(),
     },
   };

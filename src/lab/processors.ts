@@ -4,6 +4,7 @@
 // Manual: sched(7), "The autogroup feature".
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Lab } from './context.ts';
 
@@ -28,4 +29,9 @@ export async function restoreAutogroup(lab: Lab): Promise<void> {
   if (others.some((name) => name.startsWith('hastack-'))) return;
   await writeFile(SWITCH, '1');
   await rm(markOf(lab), { force: true });
+}
+
+/** The health checks of 34 twins at once on two cores time out, and starve the services that they check. */
+export function twinsAtOnce(): number {
+  return 4 * availableParallelism();
 }

@@ -45,6 +45,8 @@ export interface RunInput {
   readonly access?: {
     readonly ssh: SshOptions;
     readonly knownHosts: string;
+    /** Twins share the CPUs of one machine: so many have their health checked at a time. */
+    readonly hostsAtOnce?: number;
     /** Log-in of the boards and, where they have no certificate of a known CA, the only one to accept. */
     readonly bmc?: { readonly password: string; readonly fingerprint256?: string };
   };

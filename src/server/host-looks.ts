@@ -45,7 +45,8 @@ export class HostLooks<T> {
 
   #begin(): HostWatch<T> {
     void this.#endWhenForgotten();
-    return watchHosts({ ...this.#question, transport: transportTo(this.#input), clock: this.#input.clock });
+    const { clock, access } = this.#input;
+    return watchHosts({ ...this.#question, transport: transportTo(this.#input), clock, atOnce: access?.hostsAtOnce });
   }
 
   async #endWhenForgotten(): Promise<void> {

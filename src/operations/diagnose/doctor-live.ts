@@ -7,6 +7,7 @@ import { parseVitals, vitalsScript } from '../../doctor/live/vitals.ts';
 import type { Vitals, VitalsRequest } from '../../doctor/live/vitals.ts';
 import { asUnit } from '../../engine/config-hash.ts';
 import type { DesiredStep } from '../../engine/desired.ts';
+import { limiter } from '../../lib/limit.ts';
 import type { Cluster, Host } from '../../model/cluster.ts';
 import { uplinksOf } from '../../model/host-links.ts';
 import { HastackError } from '../../model/error.ts';
@@ -26,10 +27,13 @@ export async function doctorLiveFlow({ limit, ...given }: RunInput, commands: Co
   const input = { ...given, transport: transportTo(given) };
   const { cluster } = input;
   const components = liveComponents(cluster);
+  const inTurn = limiter(input.access?.hostsAtOnce ?? cluster.hosts.length);
   const [status, { disks }, ...vitals] = await Promise.all([
     statusFlow(input),
     diskListFlow(input),
-    ...cluster.hosts.map(async (host) => readVitals(input, host.name, requestFor(cluster, components, host))),
+    ...cluster.hosts.map(async (host) =>
+      inTurn(async () => readVitals(input, host.name, requestFor(cluster, components, host))),
+    ),
   ]);
   return diagnoseLive({
     ...status,

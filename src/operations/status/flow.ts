@@ -115,6 +115,7 @@ async function openWatch(input: RunInput, everyMs: number | undefined) {
     transport: transportTo(input),
     clock: input.clock,
     hosts,
+    atOnce: input.access?.hostsAtOnce,
     look: async (session, signal) => (await questions).ask(session, signal),
     ...(everyMs === undefined ? {} : { every: everyMs, witnesses: witnessesOf(input) }),
   });

@@ -38,6 +38,27 @@ it('asks soon again after a look that waited for a time-out', async () => {
   expect(await begins([0.5, 25])).toEqual([0, 5, 32.5]);
 });
 
+it('looks at hosts that share their CPUs in turn, and less often', async () => {
+  const clock = fakeClock();
+  const zero = clock.monotonic();
+  const hosts = ['cmp1', 'cmp2', 'cmp3', 'cmp4'];
+  const began: number[] = [];
+  const watch = watchHosts({
+    transport: new FakeTransport(new Map(hosts.map((host) => [host, () => ({ code: 0, stdout: '', stderr: '' })]))),
+    clock,
+    hosts,
+    every: 5000,
+    atOnce: 2,
+    async look(_session, signal) {
+      began.push((clock.monotonic() - zero) / 1000);
+      await clock.sleep(1000, signal);
+    },
+  });
+  for (let passed = 0; passed < 15_000; passed += 500) await clock.advance(500);
+  await watch.close();
+  expect(began.map((at) => at - (began[0] ?? 0))).toEqual([0, 0, 1, 1, 11, 11]);
+});
+
 /** Seconds after which ctl2 is away, when it hangs or not from the start, and ctl1 misses its echoes after one. */
 async function awayAfter(ctl2: { readonly hangs: boolean; readonly missed: boolean }): Promise<number | undefined> {
   const clock = fakeClock();

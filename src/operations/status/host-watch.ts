@@ -4,6 +4,8 @@
 // Whether a host is there is asked by a small question of its own: checks may take seconds, a silent host must not.
 // It is asked at once, and waited for less, when a witness no longer gets its echoes.
 import { interrupted } from '../../engine/connect.ts';
+import { limiter } from '../../lib/limit.ts';
+import type { Limiter } from '../../lib/limit.ts';
 import type { Clock } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
 import type { Session, Transport } from '../../remote/transport.ts';
@@ -39,6 +41,8 @@ export interface HostWatchOptions<T> {
   readonly look: (session: Session, signal: AbortSignal) => Promise<T>;
   /** Milliseconds between two looks at a host; absent: each is looked at once. */
   readonly every?: number;
+  /** For hosts that share their CPUs: so many are connected to or looked at at a time, and more hosts are asked less often. */
+  readonly atOnce?: number | undefined;
   /** Hosts that wait for the echoes of all others, and at which address each is asked for them. */
   readonly witnesses?: { readonly hosts: readonly string[]; readonly addresses: ReadonlyMap<string, string> };
 }
@@ -59,23 +63,31 @@ export function watchHosts<T>(options: HostWatchOptions<T>): HostWatch<T> {
     for (const each of followed)
       if (addresses.some((address) => address === options.witnesses?.addresses.get(each.view.host))) each.doubt?.();
   };
-  const followed = options.hosts.map((host) => new FollowedHost(host, options, missed));
+  const { hosts, atOnce = Number.MAX_SAFE_INTEGER } = options;
+  const shared = { ...options, inTurn: limiter(atOnce), slowdown: Math.max(1, hosts.length / atOnce) };
+  const followed = hosts.map((host) => new FollowedHost(host, shared, missed));
   return {
     views: () => followed.map(({ view }) => view),
     close: async () => void (await Promise.all(followed.map((each) => each.close()))),
   };
 }
 
+interface Shared<T> extends HostWatchOptions<T> {
+  readonly inTurn: Limiter;
+  /** Multiplies the pauses between questions. */
+  readonly slowdown: number;
+}
+
 class FollowedHost<T> {
   view: HostView<T>;
   /** Has it answer now, or be away. Absent while it is not connected. */
   doubt: (() => void) | undefined;
-  private readonly options: HostWatchOptions<T>;
+  private readonly options: Shared<T>;
   private readonly missed: (addresses: readonly string[]) => void;
   private readonly ended = new AbortController();
   private session: Session | undefined;
 
-  constructor(host: string, options: HostWatchOptions<T>, missed: (addresses: readonly string[]) => void) {
+  constructor(host: string, options: Shared<T>, missed: (addresses: readonly string[]) => void) {
     this.view = { host };
     this.options = options;
     this.missed = missed;
@@ -88,11 +100,11 @@ class FollowedHost<T> {
   }
 
   private async follow(): Promise<void> {
-    const { transport, clock, every } = this.options;
+    const { transport, clock, every, inTurn } = this.options;
     const { signal } = this.ended;
     while (!signal.aborted) {
       try {
-        this.session = await transport.connect(this.view.host, signal);
+        this.session = await inTurn(async () => transport.connect(this.view.host, signal));
         await this.keepLooking(this.session);
         return;
       } catch (error) {
@@ -106,7 +118,7 @@ class FollowedHost<T> {
 
   /** Ends when it was seen once, if once is enough; rejects when the host is lost. */
   private async keepLooking(session: Session): Promise<void> {
-    const { look, every = 0 } = this.options;
+    const { look, inTurn, every = 0 } = this.options;
     let quickest = Number.POSITIVE_INFINITY;
     const rest = (took: number): number => {
       quickest = Math.min(quickest, took);
@@ -121,7 +133,7 @@ class FollowedHost<T> {
           signal,
           async () => ({ addresses: await this.addresses(session, signal) }),
         ),
-        this.again(rest, signal, async () => ({ seen: await look(session, signal) })),
+        this.again(rest, signal, async () => ({ seen: await inTurn(async () => look(session, signal)) })),
         ...(this.options.witnesses === undefined ? [] : [this.doubted(session, signal), this.witness(session, signal)]),
       ]);
     } finally {
@@ -156,7 +168,7 @@ class FollowedHost<T> {
     signal: AbortSignal,
     ask: () => Promise<Pick<HostView<T>, 'addresses' | 'seen'>>,
   ): Promise<void> {
-    const { clock, every } = this.options;
+    const { clock, every, slowdown } = this.options;
     for (;;) {
       const started = clock.monotonic();
       const answer = await ask();
@@ -165,7 +177,7 @@ class FollowedHost<T> {
       const { away: _, ...view } = this.view;
       this.view = { ...view, ...answer };
       if (every === undefined) return;
-      await clock.sleep(Math.max(0, pauseMs(clock.monotonic() - started)), signal);
+      await clock.sleep(slowdown * Math.max(0, pauseMs(clock.monotonic() - started)), signal);
     }
   }
 
