@@ -28,14 +28,14 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
 };
 
 export async function timeCommand(site: Site, size: Size, name: string): Promise<void> {
-  const { flags = '', check, runs = size.runs, codes = [0] } = COMMANDS[name] ?? {};
+  const { flags = '', check, runs = Infinity, codes = [0] } = COMMANDS[name] ?? {};
   const command = `${name}${flags} --json`;
-  const { peakMiB, stdout } = await site.hastack(command, { memory: true, codes });
+  const { seconds, peakMiB, stdout } = await site.hastack(command, { memory: true, codes });
   await check?.(site, stdout);
   const times: number[] = [];
   // oxlint-disable-next-line no-await-in-loop
-  while (times.length < runs) times.push((await site.hastack(command, { codes })).seconds);
-  site.note(`${size.name}.${name}`, { seconds: median(times), peakMiB });
+  while (times.length < Math.min(runs, size.runs)) times.push((await site.hastack(command, { codes })).seconds);
+  site.note(`${size.name}.${name}`, { seconds: times.length === 0 ? seconds : median(times), peakMiB });
 }
 
 async function checkStatus(site: Site, stdout: string): Promise<void> {

@@ -5,6 +5,7 @@ import { DESKTOP_METADATA, DESKTOP_TAG } from '../../src/model/portal.ts';
 import { openSession } from '../../src/openstack/session.ts';
 import { apiOf } from '../../test/real/support/twin-cloud.ts';
 import { copyInstance } from './copies.ts';
+import { prioritiseTimers } from './priority.ts';
 import { computeName, until } from './site.ts';
 import type { Site, Size } from './site.ts';
 
@@ -26,6 +27,7 @@ export async function addHosts(site: Site, size: Size): Promise<void> {
   // 27 new hosts that start nova-compute together on two cores can miss its deadline. A second run continues.
   const { code } = await site.hastack('apply --yes', { codes: [0, 4] });
   if (code !== 0) await site.hastack('apply --yes');
+  await prioritiseTimers(site);
 }
 
 export async function addInstances(site: Site, size: Size): Promise<void> {

@@ -15,6 +15,7 @@ import { visit } from '../../test/support/portal-visitor.ts';
 import { healthy } from './commands.ts';
 import { COURSE } from './growth.ts';
 import { noteLoad, replicatedQueues } from './load.ts';
+import { prioritiseTimers } from './priority.ts';
 import { CONTROLLERS, until } from './site.ts';
 import type { Site, Size } from './site.ts';
 import type { ClassState } from './students.ts';
@@ -71,6 +72,7 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
     await switchUnused(site, lab, 'start');
   }
   await healthy(site);
+  await prioritiseTimers(site);
   deepStrictEqual((await site.instances(`${DESKTOPS} AND vm_state = 'active'`)).length, size.students);
   const after = await replicatedQueues(site);
   site.note(`${size.name}.queues`, { before: queues.length, after: after.length });

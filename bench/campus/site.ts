@@ -15,13 +15,13 @@ export interface Size {
   readonly computes: number;
   readonly instances: number;
   readonly students: number;
-  /** Timed runs of each command. */
+  /** Timed runs of each command. Without any, the run that samples its memory is timed. */
   readonly runs: number;
 }
 
 export const SIZES: readonly Size[] = [
   { name: 'small', computes: 3, instances: 100, students: 20, runs: 3 },
-  { name: 'large', computes: 30, instances: 1000, students: 200, runs: 1 },
+  { name: 'large', computes: 30, instances: 1000, students: 200, runs: 0 },
 ];
 export const CONTROLLERS = ['ctl1', 'ctl2', 'ctl3'];
 export const PROGRAM = resolve(import.meta.dirname, '../../dist/main.js');
