@@ -41,7 +41,7 @@ config:
   # Here all hosts share the controllers' CPUs. A command that asks all of them would starve the load balancers and move the VIPs.
   keepalived.conf: { vrrp_script haproxy: { interval: 2, timeout: 8 } }
 # Two controllers may have all screens.
-lab: { memory: 8G }
+lab: { memory: 10G }
 backups:
   repository: rest:http://10.96.1.20:8000/cloud
   key: backups.key

@@ -42,16 +42,23 @@ const UNUSED: Readonly<Record<string, string>> = {
   compute: 'libvirtd',
 };
 
+/** They take a tenth of a core. Fencing still works. */
+const NO_BMC_MONITORS = `<op_defaults><meta_attributes id="bench"><rule id="bench-rule"><rsc_expression id="bench-bmcs" class="stonith"/></rule>
+<nvpair id="bench-enabled" name="enabled" value="false"/></meta_attributes></op_defaults>`;
+
 export async function timeLesson(site: Site, size: Size): Promise<void> {
   const lab = await site.lab();
   await Promise.all(CONTROLLERS.map(async (host) => site.on(host, QEMU)));
   await site.sql(TO_QEMU);
   await switchUnused(site, lab, 'stop');
+  await site.on(
+    'ctl1',
+    `cibadmin --modify --allow-create --scope configuration --xml-text '<configuration>${NO_BMC_MONITORS}</configuration>'`,
+  );
+  await prioritiseTimers(site);
   await stopDesktops(site, lab);
   await warmUp(site, lab);
   const queues = await replicatedQueues(site);
-  const addresses = await Promise.all(CONTROLLERS.map(async (host) => site.on(host, 'ip -o address')));
-  const edge = CONTROLLERS.find((_, index) => addresses[index]?.includes(` ${EDGE}/`)) ?? '';
   const users = await site.sql("SELECT name FROM keystone.local_user WHERE name REGEXP '^s[0-9]{3}$'");
   await noteLoad(site, `${size.name}.class`);
   const students = attend(lab, users);
@@ -59,20 +66,24 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
     const teaching = await teach(site, lab, size);
     const all = async (): Promise<boolean> => students.state().open === size.students;
     const afterStart = await until('every screen is open', 30, all);
-    const first = students.state();
-    site.note(`${size.name}.lesson`, { ...teaching, seconds: teaching.startSeconds + afterStart, ...first });
+    site.note(`${size.name}.lesson`, { ...teaching, seconds: teaching.startSeconds + afterStart, ...students.state() });
     await noteLoad(site, `${size.name}.screens`);
-    await power(lab, edge, 'off');
-    const noticed = await until('the screens are lost', 1, async () => students.state().open === 0);
-    const back = await until('every screen is back', 30, all);
-    site.note(`${size.name}.edge`, { seconds: noticed + back, attempts: students.state().attempts - first.attempts });
+    await until('every screen is still open', 10, all);
+    const before = students.state();
+    await power(lab, await edgeHost(site), 'off');
+    const seconds = await until('every screen is back', 30, async () => {
+      const { open, opened } = students.state();
+      return open === size.students && opened >= before.opened + size.students;
+    });
+    site.note(`${size.name}.edge`, { seconds, attempts: students.state().attempts - before.attempts });
   } finally {
     students.leave();
-    if (!(await isOn(lab, edge))) await power(lab, edge, 'on');
+    await Promise.all(CONTROLLERS.map(async (host) => (await isOn(lab, host)) || power(lab, host, 'on')));
     await switchUnused(site, lab, 'start');
   }
   await healthy(site);
   await prioritiseTimers(site);
+  await site.on('ctl1', `cibadmin --delete --xml-text '<op_defaults/>'`);
   deepStrictEqual((await site.instances(`${DESKTOPS} AND vm_state = 'active'`)).length, size.students);
   const after = await replicatedQueues(site);
   site.note(`${size.name}.queues`, { before: queues.length, after: after.length });
@@ -80,6 +91,11 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
     after.filter((queue) => !queues.includes(queue)),
     [],
   );
+}
+
+async function edgeHost(site: Site): Promise<string> {
+  const addresses = await Promise.all(CONTROLLERS.map(async (host) => site.on(host, 'ip -o address')));
+  return CONTROLLERS.find((_, index) => addresses[index]?.includes(` ${EDGE}/`)) ?? '';
 }
 
 /** A worker of Nova's API declares its one reply queue at its first call. On a cloud in use, all of them have. */
@@ -125,7 +141,15 @@ function attend(lab: Lab, users: readonly string[]): { state(): ClassState; leav
   const argv = [join(import.meta.dirname, 'students.ts'), ORIGIN, join(lab.stateDir, 'credentials'), ...users];
   const [program, ...words] = inLab(lab.names, [process.execPath, ...argv]);
   const child = spawn(program, words, { stdio: ['pipe', 'pipe', 'inherit'] });
-  let state: ClassState = { loggedIn: 0, refused: [], slowestLogInSeconds: 0, open: 0, opened: 0, attempts: 0 };
+  let state: ClassState = {
+    loggedIn: 0,
+    refused: [],
+    slowestLogInSeconds: 0,
+    repeatedLogIns: 0,
+    open: 0,
+    opened: 0,
+    attempts: 0,
+  };
   let lines = 0;
   createInterface({ input: child.stdout }).on('line', (line) => {
     state = JSON.parse(line) as ClassState;
@@ -140,8 +164,15 @@ function attend(lab: Lab, users: readonly string[]): { state(): ClassState; leav
   };
 }
 
-/** Seconds from her log-in to the first desktop of the class, and from Start all until Nova has started the last one. */
-async function teach(site: Site, lab: Lab, size: Size): Promise<{ classSeconds: number; startSeconds: number }> {
+interface Teaching {
+  /** From her log-in to the first desktop of the class. */
+  readonly classSeconds: number;
+  /** From the first Start all until Nova has started the last desktop. */
+  readonly startSeconds: number;
+  readonly presses: number;
+}
+
+async function teach(site: Site, lab: Lab, size: Size): Promise<Teaching> {
   const browser = await openBrowser([], { netnsPath: lab.names.netnsPath, directory: site.directory });
   try {
     const teacher = await visit(browser, ORIGIN);
@@ -149,14 +180,22 @@ async function teach(site: Site, lab: Lab, size: Size): Promise<{ classSeconds: 
     const began = performance.now();
     await teacher.page.locator('li .monitor').first().waitFor();
     const classSeconds = (performance.now() - began) / 1000;
-    await teacher.press(new RegExp(`^Start all.*${COURSE}`));
+    const startAll = teacher.page.getByRole('button', { name: new RegExp(`^Start all.*${COURSE}`), disabled: false });
+    let presses = 0;
     const startSeconds = await until('all desktops run', 30, async () => {
       const running = await site.instances(`${DESKTOPS} AND vm_state = 'active'`);
-      return running.length === size.students;
+      if (running.length === size.students) return true;
+      // The button returns when a start has failed.
+      if (await startAll.isVisible())
+        presses += await startAll.click().then(
+          () => 1,
+          () => 0,
+        );
+      return false;
     });
     await screenshot(teacher.page, join(site.directory, `class-${size.name}.png`), 900);
     deepStrictEqual(teacher.errors, []);
-    return { classSeconds, startSeconds };
+    return { classSeconds, startSeconds, presses };
   } finally {
     await browser.close();
   }

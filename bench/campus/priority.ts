@@ -3,7 +3,7 @@
 import { CONTROLLERS } from './site.ts';
 import type { Site } from './site.ts';
 
-const UNITS = 'keepalived haproxy hastack-galera-check mariadb';
+const UNITS = 'keepalived haproxy hastack-portal hastack-galera-check mariadb';
 const RENICE = `for unit in ${UNITS}; do
   for pid in $(cat "/sys/fs/cgroup$(systemctl show --value -p ControlGroup $unit)/cgroup.procs"); do
     renice -n -15 -p $(ls /proc/$pid/task) >/dev/null || [ ! -e /proc/$pid ]

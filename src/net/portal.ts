@@ -3,7 +3,7 @@ import { PORTAL_ROUTES, desktopPath } from '../model/portal.ts';
 import type { Desktop, DesktopList, DesktopRef } from '../model/portal.ts';
 import type { Clock } from '../model/clock.ts';
 import { httpClient } from './http.ts';
-import type { HttpRequest, HttpTrust } from './http.ts';
+import type { HttpClient, HttpRequest, HttpTrust } from './http.ts';
 import { openScreen } from './rfb.ts';
 import type { Screen } from './rfb.ts';
 
@@ -16,6 +16,8 @@ export interface PortalAccess {
 export interface PortalLogin extends PortalAccess {
   readonly user: string;
   readonly password: string;
+  /** Unless given, each request has a connection of its own. */
+  readonly client?: HttpClient;
 }
 
 export interface PortalVisit {
@@ -30,7 +32,7 @@ const DEADLINE_MS = 60_000;
 /** Of a user in the domain Default. */
 export async function logInToPortal(login: PortalLogin, clock: Clock, signal?: AbortSignal): Promise<PortalVisit> {
   const { origin, trust, user, password } = login;
-  const client = httpClient({ clock, connection: 'fresh', trust });
+  const client = login.client ?? httpClient({ clock, connection: 'fresh', trust });
   const ask = async (path: string, request: Pick<HttpRequest, 'method' | 'headers' | 'body'>) => {
     const answer = await client.request({ ...request, url: origin + path, deadlineMs: DEADLINE_MS, signal });
     if (answer.status !== 200) throw new Error(`${origin}${path} answered ${answer.status}`);
