@@ -42,19 +42,11 @@ const UNUSED: Readonly<Record<string, string>> = {
   compute: 'libvirtd',
 };
 
-/** They take a tenth of a core. Fencing still works. */
-const NO_BMC_MONITORS = `<op_defaults><meta_attributes id="bench"><rule id="bench-rule"><rsc_expression id="bench-bmcs" class="stonith"/></rule>
-<nvpair id="bench-enabled" name="enabled" value="false"/></meta_attributes></op_defaults>`;
-
 export async function timeLesson(site: Site, size: Size): Promise<void> {
   const lab = await site.lab();
   await Promise.all(CONTROLLERS.map(async (host) => site.on(host, QEMU)));
   await site.sql(TO_QEMU);
   await switchUnused(site, lab, 'stop');
-  await site.on(
-    'ctl1',
-    `cibadmin --modify --allow-create --scope configuration --xml-text '<configuration>${NO_BMC_MONITORS}</configuration>'`,
-  );
   await prioritiseTimers(site);
   await stopDesktops(site, lab);
   await warmUp(site, lab);
@@ -83,7 +75,6 @@ export async function timeLesson(site: Site, size: Size): Promise<void> {
   }
   await healthy(site);
   await prioritiseTimers(site);
-  await site.on('ctl1', `cibadmin --delete --xml-text '<op_defaults/>'`);
   deepStrictEqual((await site.instances(`${DESKTOPS} AND vm_state = 'active'`)).length, size.students);
   const after = await replicatedQueues(site);
   site.note(`${size.name}.queues`, { before: queues.length, after: after.length });

@@ -9,7 +9,7 @@ import { Expiring } from './expiring.ts';
 import { Guesses } from './guesses.ts';
 import type { Journal } from './journal.ts';
 import { Metrics } from './metrics.ts';
-import { LISTS_AT_ONCE, listReads, stateReads } from './reads.ts';
+import { LISTS_AT_ONCE, SCREEN_READS, listReads, stateReads } from './reads.ts';
 import type { Read } from './reads.ts';
 import { Screens } from './screens.ts';
 import type { OpenScreen } from './screens.ts';
@@ -66,6 +66,7 @@ export interface Portal extends World {
   readonly userShares: Shares;
   readonly listReads: Readonly<Record<keyof typeof LISTS_AT_ONCE, Read>>;
   readonly stateReads: Read;
+  readonly screenReads: Read;
   /** By session and project. */
   readonly projectTokens: Expiring<ProjectToken>;
   /** Sessions that were logged out. */
@@ -90,6 +91,7 @@ export function portalOf(settings: PortalSettings, world: World): Portal {
     userShares: shares(4),
     listReads: { own: listReads(LISTS_AT_ONCE.own), others: listReads(LISTS_AT_ONCE.others) },
     stateReads: stateReads(clock),
+    screenReads: stateReads(clock, SCREEN_READS),
     projectTokens: new Expiring(clock),
     ended: new Expiring(clock),
     elsewhere: new Expiring(clock),

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { systemClock } from '../lib/system-clock.ts';
 import { desktopPath } from '../model/portal.ts';
+import { SCREEN_READS } from './reads.ts';
 import { MOST_SETUPS, MOST_SETUPS_PER_USER, SETUP_WAIT_MS, Setups } from './setups.ts';
 import { addCourse, desktopIn } from './testing/fake-cloud.ts';
 import { refOf, twoPortals } from './testing/portals.ts';
@@ -52,6 +53,22 @@ describe('connections that are being set up', () => {
     expect((await Promise.all(screens)).filter((outcome) => outcome.includes('503'))).toHaveLength(3);
     expect(p.lines.filter((line) => line.includes('screen-failed'))).toHaveLength(3);
     expect(p.cloud.consoles.size).toBe(MOST_SETUPS);
+  });
+
+  it('reach a slow Nova a few at a time, and not at all after their wait', async () => {
+    await using p = await twoPortals();
+    const held: (() => void)[] = [];
+    p.cloud.onRead = async () => new Promise((resolve) => void held.push(resolve));
+    const screens = await classOf(p, 30);
+    await expect.poll(() => held.length, SOON).toBeGreaterThanOrEqual(SCREEN_READS.atOnce);
+    await systemClock.sleep(500);
+    p.skip(SETUP_WAIT_MS);
+    await expect.poll(p.a.metrics, SOON).toContain('{protocol="vnc",reason="busy"} 30\n');
+    for (const answer of held) answer();
+    for (const outcome of await Promise.all(screens)) expect(outcome).toContain('503');
+    await systemClock.sleep(200);
+    // Reads that hang give up their places after some seconds.
+    expect(held.length).toBeLessThanOrEqual(3 * SCREEN_READS.atOnce);
   });
 
   it('free their slots when they fail', async () => {

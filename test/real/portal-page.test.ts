@@ -242,6 +242,8 @@ describe.skipIf(!hasChromium || !existsSync(NOVNC))('the desktop portal', () => 
     cloud.onList = async (project) =>
       project.startsWith('networks') ? new Promise((resolve) => void held.push(resolve)) : undefined;
     await teacher.press(/^networks$/);
+    // A start without an answer is repeated.
+    await teacher.page.route('**/start', async (route) => route.abort(), { times: 1 });
     await teacher.press(/^Start all/);
     cloud.onList = async () => undefined;
     for (const answer of held) answer();

@@ -3,7 +3,8 @@ import { remembered } from '../../console/browser.ts';
 import { limiter } from '../../lib/limit.ts';
 import { PORTAL_ROUTES, desktopPath } from '../../model/portal.ts';
 import type { Desktop, DesktopAction, DesktopState, PortalSession } from '../../model/portal.ts';
-import { jittered, now, post, save } from './browser.ts';
+import { jittered, now, post, problemOf, save } from './browser.ts';
+import type { Problem } from './browser.ts';
 import { withReading } from './listing.ts';
 import { AGAIN } from './refresh.ts';
 import { report } from './state.ts';
@@ -51,23 +52,28 @@ export async function perform(app: App, action: DesktopAction, desktops: readonl
   await send(app, action, desktops);
 }
 
-/** Whether all were accepted. One failure does not stop the others. */
-export async function send(app: App, action: DesktopAction, desktops: readonly Desktop[]): Promise<boolean> {
+/** For each desktop, why it failed; undefined if it was accepted. One failure does not stop the others. */
+export async function send(
+  app: App,
+  action: DesktopAction,
+  desktops: readonly Desktop[],
+): Promise<readonly (Problem | undefined)[]> {
   const limit = limiter(ACTIONS_AT_ONCE);
-  const one = async (desktop: Desktop): Promise<boolean> => {
-    const isAccepted = await limit(async () => post(desktopPath(desktop, action))).then(
-      () => true,
+  const one = async (desktop: Desktop): Promise<Problem | undefined> => {
+    const problem = await limit(async () => post(desktopPath(desktop, action))).then(
+      () => undefined,
       (error: unknown) => {
         report(app, error);
-        return false;
+        return problemOf(error);
       },
     );
-    expectState(app, [desktop], { state: isAccepted ? AFTER[action] : desktop.state, due: now() + jittered(AGAIN, 0) });
-    return isAccepted;
+    const state = problem === undefined ? AFTER[action] : desktop.state;
+    expectState(app, [desktop], { state, due: now() + jittered(AGAIN, 0) });
+    return problem;
   };
   // Not read meanwhile: Nova would still tell the old state.
   expectState(app, desktops, { state: AFTER[action], due: Infinity });
-  return (await Promise.all(desktops.map(one))).every(Boolean);
+  return Promise.all(desktops.map(one));
 }
 
 export function showClass(app: App, course: string): void {

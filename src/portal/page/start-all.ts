@@ -3,6 +3,7 @@
 import { CLASS_STARTS_AT_ONCE } from '../../model/portal.ts';
 import { send } from './actions.ts';
 import { jittered, now, pause } from './browser.ts';
+import type { Problem } from './browser.ts';
 import { classDesktops, sortedProjects, wasFreshAt } from './listing.ts';
 import type { Listing, Reading } from './listing.ts';
 import { AGAIN } from './refresh.ts';
@@ -12,11 +13,15 @@ import type { App } from './state.ts';
 const STUCK_MS = 60_000;
 /** After so many failures a project is left out. The list then says that it could not be read. */
 const MOST_READS = 3;
+/** Of a start that Nova or the portal did not answer. A refused one is not repeated. */
+const MOST_STARTS = 3;
+const UNANSWERED: ReadonlySet<Problem | undefined> = new Set(['offline', 'unavailable', 'busy']);
 const TICK_MS = 250;
 
 export async function startAll(app: App, course: string): Promise<void> {
-  /** By desktop: when it was asked to start. Each one is asked once. */
+  /** By desktop: when it was asked to start. */
   const asked = new Map<string, number>();
+  const unanswered = new Map<string, number>();
   const [run, began] = [{ course }, now()];
   app.change({ problem: undefined });
   setStarting(app, run);
@@ -31,7 +36,13 @@ export async function startAll(app: App, course: string): Promise<void> {
     );
     const next = left.slice(0, Math.max(0, CLASS_STARTS_AT_ONCE - starting.length));
     for (const { id } of next) asked.set(id, now());
-    if (next.length > 0) failures = (await send(app, 'start', next)) ? 0 : failures + 1;
+    const problems = next.length === 0 ? [] : await send(app, 'start', next);
+    if (next.length > 0) failures = problems.some(Boolean) ? failures + 1 : 0;
+    for (const { id } of next.filter((_, index) => UNANSWERED.has(problems[index]))) {
+      const times = (unanswered.get(id) ?? 0) + 1;
+      unanswered.set(id, times);
+      if (times < MOST_STARTS) asked.delete(id);
+    }
     await pause(failures === 0 ? TICK_MS : jittered(AGAIN, failures - 1));
   }
 }

@@ -73,6 +73,7 @@ export async function fakeCloud(clock: Clock) {
     onLogIn: async (_user: string | undefined): Promise<void> => undefined,
     onConsole: async (_token: string, _server: FakeServer, _protocol: string): Promise<void> => undefined,
     onList: async (_project: string): Promise<void> => undefined,
+    onRead: async (): Promise<void> => undefined,
     onStart: (started: FakeServer): void => void (started.status = 'ACTIVE'),
     /** The console proxy greets when this has resolved. */
     onProxy: async (_instance: string): Promise<void> => undefined,
@@ -122,7 +123,7 @@ export async function fakeCloud(clock: Clock) {
     const [, , id = '', part] = pathname.split('/');
     const found = cloud.servers.find((each) => each.id === id && (isAdmin || each.tenant_id === caller.project));
     if (found === undefined) return [404];
-    if (part === undefined) return [200, { server: found }];
+    if (part === undefined) return cloud.onRead().then((): Reply => [200, { server: found }]);
     if (part === 'remote-consoles') return newConsole(found, body.remote_console.protocol);
     if (part === 'os-volume_attachments') return [200, { volumeAttachments: cloud.attachments }];
     cloud.actions.push({ id, user: caller.user, body });
