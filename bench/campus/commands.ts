@@ -1,5 +1,6 @@
 // What an operator runs, timed, with each answer checked against the database.
 import { deepStrictEqual, ok } from 'node:assert';
+import { setTimeout } from 'node:timers/promises';
 import { CONFIG, PROGRAMS } from '../../src/components/backups/layout.ts';
 import type { LiveReport } from '../../src/doctor/live/problem.ts';
 import type { UsageReport } from '../../src/model/usage.ts';
@@ -110,11 +111,11 @@ export async function timeCourse(site: Site, size: Size): Promise<void> {
   site.note(`${size.name}.end`, { seconds: ended.seconds, peakMiB: ended.peakMiB });
 }
 
+/** Pauses as long as a failed `status` took: a twin that has just booted gets only the CPU time that is left. */
 export async function healthy(site: Site): Promise<void> {
-  await until('the cluster is healthy', 20, async () =>
-    site.hastack('status').then(
-      () => true,
-      () => false,
-    ),
-  );
+  await until('the cluster is healthy', 20, async () => {
+    const { code, seconds } = await site.hastack('status', { codes: [0, 1] });
+    if (code !== 0) await setTimeout(seconds * 1000);
+    return code === 0;
+  });
 }

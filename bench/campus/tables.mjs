@@ -13,7 +13,7 @@ const TIMES = [
   ["The inventory of the backups' first run", 'backups'],
   ['Creating a course without instances', 'course'],
   ['Ending it', 'end'],
-  ['Evacuation of 50 instances: the first', 'evacuation', 'firstSeconds'],
+  ['Evacuation of a host with about 60 instances: the first', 'evacuation', 'firstSeconds'],
   ['The last', 'evacuation'],
   ["Lesson: the slowest student's log-in", 'lesson', 'slowestLogInSeconds'],
   ["The teacher's log-in, until her class shows", 'lesson', 'classSeconds'],
