@@ -27,6 +27,10 @@ const DELETE_QUEUES = `rabbitmqctl -q eval '[rabbit_amqqueue:delete(Q, false, fa
 [rabbit_exchange:delete(X, false, <<"bench">>) || {resource, _, _, Name} = X <- rabbit_exchange:list_names(),
   Name =/= <<>>, string:prefix(Name, "amq.") =:= nomatch].' >/dev/null`;
 
+/** nova-compute first finishes what the last task has left. Until it reports, the scheduler finds no host. */
+const COMPUTE_REPORTS = `since=$(date -u '+%F %T')
+until mariadb -N -e "SELECT 1 FROM nova.services WHERE topic = 'compute' AND last_seen_up > '$since'" | grep -q 1; do sleep 1; done`;
+
 export async function compareSettings(campus: Site): Promise<void> {
   const site = new Site(join(campus.directory, 'tuning'), 'tuning.yaml');
   try {
@@ -77,6 +81,7 @@ async function configure(site: Site, parts: readonly FileOverrides[]): Promise<v
   await Promise.all(Object.entries(MESSAGING).map(async ([host, units]) => site.on(host, `systemctl stop ${units}`)));
   await site.on('mq1', DELETE_QUEUES);
   await site.hastack('apply --yes');
+  await site.on('ctl1', COMPUTE_REPORTS, 300);
 }
 
 async function runTask(site: Site): Promise<object> {

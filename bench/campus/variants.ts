@@ -61,7 +61,7 @@ const SHUFFLE: FileOverrides = { 'nova.conf': { filter_scheduler: { shuffle_best
 export const VARIANTS: Readonly<Record<string, readonly FileOverrides[]>> = {
   "Debian's stock settings": [STOCK_WORKERS, STOCK_POOLS, STOCK_CACHES, STOCK_QUEUES],
   "hastack's defaults": [workers(4)],
-  '`tuning: vdi`': [workers(6), SHUFFLE],
+  'with six workers and shuffled hosts': [workers(6), SHUFFLE],
   'with stock caches': [workers(4), STOCK_CACHES],
   'with stock pools and queues': [workers(4), STOCK_POOLS, STOCK_QUEUES],
 };

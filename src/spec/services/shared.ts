@@ -41,6 +41,5 @@ export const WORKERS: readonly Setting[] = [
     why: 'many requests at a time; the pools of connections are shared out among all processes',
     source: UWSGI,
   },
-  { for: 'vdi', set: { workers: 6 }, why: 'desktops are started in the morning, all at once', source: UWSGI },
   { for: 'twin', set: { workers: 1 }, why: LITTLE_MEMORY },
 ];
