@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 
-const PLUGINS = ['telemetry-tempest-plugin', 'octavia-tempest-plugin'];
+const PLUGINS = ['telemetry-tempest-plugin', 'octavia-tempest-plugin', 'barbican-tempest-plugin'];
 const PACKAGES = ['tempest', ...PLUGINS, 'python3-openstacksdk', 'ca-certificates', 'iputils-ping', 'openssh-client'];
 const SUITE = 'trixie';
 

@@ -25,6 +25,7 @@ const TYPES = {
   aodh: ['alarming'],
   gnocchi: ['metric'],
   load_balancer: ['load-balancer'],
+  barbican: ['key-manager'],
 };
 
 /** `dashboard`: whether the spec has one; it is at the public VIP. */
@@ -43,6 +44,7 @@ export function tempestConf({ cloud, found, guestUser, dashboard, amphora }) {
       placement: true,
       cinder: false,
       octavia: true,
+      barbican: true,
     },
     service_available: {
       ...Object.fromEntries(Object.entries(TYPES).map((each) => [each[0], offered(each)])),
@@ -174,7 +176,7 @@ function computing({ image, otherImage, flavors, computes }) {
       rescue: true,
       stable_rescue: true,
       vnc_console: true,
-      // There is no key manager.
+      // These tests attach with dm-crypt, which twins lack. test/real/encryption.test.ts covers encrypted volumes.
       attach_encrypted_volume: false,
     },
   };

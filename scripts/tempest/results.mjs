@@ -4,12 +4,19 @@
 export const LEAST_SHARE = 0.95;
 
 /** The sets of optional services, with the service's type in the catalog. */
-const OPTIONAL = { object_storage: 'object-store', aodh: 'alarming', gnocchi: 'metric', octavia: 'load-balancer' };
+const OPTIONAL = {
+  object_storage: 'object-store',
+  aodh: 'alarming',
+  gnocchi: 'metric',
+  octavia: 'load-balancer',
+  barbican: 'key-manager',
+};
 
 const PLUGINS = {
   aodh: 'telemetry_tempest_plugin.aodh.api.',
   gnocchi: 'telemetry_tempest_plugin.scenario.test_gnocchi.',
   octavia: 'octavia_tempest_plugin.tests.api.',
+  barbican: 'barbican_tempest_plugin.tests.api.',
 };
 
 /** In the order in which `--set all` runs them. */

@@ -20,6 +20,7 @@ PACKAGES = (
     "tempest.serial_tests",
     "telemetry_tempest_plugin",
     "octavia_tempest_plugin.tests.api",
+    "barbican_tempest_plugin.tests.api",
 )
 FORK = multiprocessing.get_context("fork")
 STOP = FORK.RawValue("b", False)

@@ -71,6 +71,12 @@ export interface FencePath {
   readonly said: string;
 }
 
+/** What a host hears from the OpenID Connect provider. `untried`: it has no Python. */
+export interface ProviderFact {
+  readonly state: 'answers' | 'fails' | 'untried';
+  readonly said: string;
+}
+
 export interface CheckInput {
   readonly cluster: Cluster;
   /** Of the hosts that answered. */
@@ -84,6 +90,7 @@ export interface CheckInput {
   readonly cephDisks?: ReadonlyMap<string, CephDisks>;
   /** Of the hosts whose services come to it. */
   readonly existingCeph?: ReadonlyMap<string, CephReach>;
+  readonly identityProvider?: ReadonlyMap<string, ProviderFact>;
   readonly fencePaths?: readonly FencePath[];
   readonly bmcIdentities?: ReadonlyMap<string, IdentityVerdict>;
 }

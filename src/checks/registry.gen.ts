@@ -10,6 +10,7 @@ import diskSpace from './disk-space.ts';
 import emulation from './emulation.ts';
 import existingCeph from './existing-ceph.ts';
 import fencing from './fencing.ts';
+import identityProvider from './identity-provider.ts';
 import instanceRoom from './instance-room.ts';
 import linkSpeed from './link-speed.ts';
 import machineId from './machine-id.ts';
@@ -41,6 +42,7 @@ export const CHECKS = [
   emulation,
   existingCeph,
   fencing,
+  identityProvider,
   instanceRoom,
   linkSpeed,
   machineId,
@@ -73,6 +75,7 @@ export type CheckId =
   | 'emulation'
   | 'existing-ceph'
   | 'fencing'
+  | 'identity-provider'
   | 'instance-room'
   | 'link-speed'
   | 'machine-id'

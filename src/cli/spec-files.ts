@@ -9,6 +9,7 @@ import { backupFileReadings, readBackupFiles } from './backup-files.ts';
 import { LDAP_CA_KEY, LDAP_PASSWORD_KEY, readCa, readLdapPassword, withLdapFiles } from './ldap-files.ts';
 import { readSanFiles, sanFileReadings } from './san-files.ts';
 import type { World } from './world.ts';
+import { OIDC_CA_KEY, OIDC_SECRET_KEY, readOidcSecret, withOidcFiles } from './oidc-files.ts';
 
 const ACME_CA_KEY = 'tls.acme.ca';
 
@@ -19,7 +20,14 @@ export async function withSpecFiles(
 ): Promise<
   Pick<
     RunInput,
-    'cluster' | 'publicCertificate' | 'cephKeys' | 'mailPassword' | 'ldapPassword' | 'backupSecrets' | 'sanSecrets'
+    | 'cluster'
+    | 'publicCertificate'
+    | 'cephKeys'
+    | 'mailPassword'
+    | 'ldapPassword'
+    | 'oidcSecret'
+    | 'backupSecrets'
+    | 'sanSecrets'
   >
 > {
   const { apt } = cluster;
@@ -31,7 +39,13 @@ export async function withSpecFiles(
     ...(await readBackupFiles(cluster, world)),
     ...(await readSanFiles(cluster, world)),
   };
-  return { ...read, ...(await withLdapFiles(read.cluster, world)), ...(await readPublicCertificate(cluster, world)) };
+  const ofLdap = await withLdapFiles(read.cluster, world);
+  return {
+    ...read,
+    ...ofLdap,
+    ...(await withOidcFiles(ofLdap.cluster, world)),
+    ...(await readPublicCertificate(cluster, world)),
+  };
 }
 
 /** For `check`: what `apply` would refuse. The files of Ceph and the mail password have spec rules. */
@@ -40,7 +54,7 @@ export async function specFileFindings(
   world: Pick<World, 'files' | 'clock'>,
 ): Promise<readonly Finding[]> {
   if (cluster === undefined) return [];
-  const { apt, tls, ldap } = cluster;
+  const { apt, tls, ldap, oidc } = cluster;
   const named = Object.entries({ 'tls.public.certificate': tls.publicCertificate, 'tls.public.key': tls.publicKey });
   const faults = await Promise.all(
     named.map(async ([key, file]) => (file === undefined ? [] : faultOf(readNamed(world, file, key), () => key))),
@@ -50,6 +64,8 @@ export async function specFileFindings(
   if (apt.key !== undefined) faults.push(await faultOf(readAptKey(apt.key, world), () => 'apt.key'));
   if (ldap !== undefined) faults.push(await faultOf(readLdapPassword(ldap, world), () => LDAP_PASSWORD_KEY));
   if (ldap?.ca !== undefined) faults.push(await faultOf(readCa(ldap.ca.file, world), () => LDAP_CA_KEY));
+  if (oidc !== undefined) faults.push(await faultOf(readOidcSecret(oidc, world), () => OIDC_SECRET_KEY));
+  if (oidc?.ca !== undefined) faults.push(await faultOf(readCa(oidc.ca.file, world, OIDC_CA_KEY), () => OIDC_CA_KEY));
   if (tls.acme?.ca !== undefined) faults.push(await faultOf(withAcmeCa(cluster, world), () => ACME_CA_KEY));
   for (const { key, read } of [...backupFileReadings(cluster, world), ...sanFileReadings(cluster, world)])
     faults.push(await faultOf(read(), () => key));

@@ -60,6 +60,21 @@ const AMPHORA = cloudCluster({
   services: { ...cloudCluster().services, etcd: {}, octavia: { hosts: CONTROLLERS, amphora: true } },
 });
 
+const UNIVERSITY = cloudCluster({
+  services: { ...cloudCluster().services, barbican: {} },
+  oidc: {
+    domain: 'campus',
+    label: 'Campus login',
+    issuer: 'https://login.example.org',
+    clientId: 'cloud',
+    clientSecretFile: 'oidc.secret',
+    scopes: ['openid', 'profile'],
+    userClaim: 'preferred_username',
+    groupsClaim: 'groups',
+    credentialDays: 7,
+  },
+});
+
 const LOGS = sampleCluster({ services: { ...sampleCluster().services, logs: { hosts: CONTROLLERS } } });
 
 const CASES = [
@@ -78,6 +93,13 @@ const CASES = [
   { name: 'ctl1 with amphorae', host: 'ctl1', folder: 'amphora/', cluster: AMPHORA, wanted: ofAmphora },
   { name: 'ctl1 with central logs', host: 'ctl1', folder: 'logs/', cluster: LOGS, wanted: ofLogs },
   {
+    name: 'ctl1 with Barbican and single sign-on',
+    host: 'ctl1',
+    folder: 'university/',
+    cluster: UNIVERSITY,
+    wanted: ofUniversity,
+  },
+  {
     name: 'ctl1 with backups',
     host: 'ctl1',
     folder: 'backups/',
@@ -88,6 +110,10 @@ const CASES = [
 
 function ofBackups(component: string, path: string): boolean {
   return component.startsWith('backup') && path.startsWith('/etc/') && !path.endsWith('_key');
+}
+
+function ofUniversity(component: string, path: string): boolean {
+  return ['barbican', 'sso'].includes(component) && path.startsWith('/etc/');
 }
 
 function ofLogs(component: string, path: string): boolean {

@@ -27,8 +27,8 @@ const LATE = 60;
 
 /** Of the services that write to files and not to the journal. */
 const DIRECTORIES = [
-  'aodh', 'ceilometer', 'ceph', 'cinder', 'glance', 'gnocchi', 'heat', 'horizon', 'keystone', 'neutron', 'nova', 'octavia',
-  'openvswitch', 'ovn', 'placement', 'rabbitmq', 'valkey',
+  'aodh', 'barbican', 'ceilometer', 'ceph', 'cinder', 'glance', 'gnocchi', 'heat', 'horizon', 'keystone', 'neutron', 'nova',
+  'octavia', 'openvswitch', 'ovn', 'placement', 'rabbitmq', 'valkey',
 ]; // prettier-ignore
 
 export default component({

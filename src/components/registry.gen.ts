@@ -6,6 +6,7 @@ import apt from './apt/component.ts';
 import backendTls from './backend-tls.ts';
 import backupAgent from './backup-agent.ts';
 import backups from './backups/component.ts';
+import barbican from './barbican/component.ts';
 import base from './base/component.ts';
 import ceilometer from './ceilometer/component.ts';
 import ceilometerCompute from './ceilometer-compute.ts';
@@ -74,6 +75,7 @@ import radosgw from './radosgw/component.ts';
 import radosgwPools from './radosgw-pools.ts';
 import resolver from './resolver.ts';
 import sbd from './sbd.ts';
+import sso from './sso/component.ts';
 import swift from './swift/component.ts';
 import swiftDisks from './swift-disks.ts';
 import swiftRings from './swift-rings.ts';
@@ -91,6 +93,7 @@ export const COMPONENTS = [
   backendTls,
   backupAgent,
   backups,
+  barbican,
   base,
   ceilometer,
   ceilometerCompute,
@@ -159,6 +162,7 @@ export const COMPONENTS = [
   radosgwPools,
   resolver,
   sbd,
+  sso,
   swift,
   swiftDisks,
   swiftRings,
@@ -177,6 +181,7 @@ export type ComponentId =
   | 'backend-tls'
   | 'backup-agent'
   | 'backups'
+  | 'barbican'
   | 'base'
   | 'ceilometer'
   | 'ceilometer-compute'
@@ -245,6 +250,7 @@ export type ComponentId =
   | 'radosgw-pools'
   | 'resolver'
   | 'sbd'
+  | 'sso'
   | 'swift'
   | 'swift-disks'
   | 'swift-rings'

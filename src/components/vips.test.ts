@@ -28,6 +28,7 @@ const cluster = cloudCluster({
     gnocchi: {},
     aodh: {},
     octavia: {},
+    barbican: {},
     swift: { devices: ['/dev/sdb'] },
   },
 });

@@ -57,6 +57,8 @@ export interface BackupScratch {
 
 export interface BackupSecrets {
   readonly names: readonly string[];
+  /** They are restored when the databases are, and only then. */
+  readonly withDatabase?: true;
   /** Lays them on the hosts. The operator's own copy is the engine's matter. */
   install(values: Readonly<Record<string, string>>): readonly MemberStep[];
 }

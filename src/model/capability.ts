@@ -13,6 +13,7 @@ export const CAPABILITIES = [
   'object-storage',
   'metering',
   'load-balancer',
+  'keys',
   'instance-survival',
   'desktops',
 ] as const;

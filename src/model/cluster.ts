@@ -8,6 +8,7 @@ import type { Capability } from './capability.ts';
 import type { ExistingCeph } from './ceph.ts';
 import type { DiskChoice } from './disks.ts';
 import type { HostLink } from './host-links.ts';
+import type { Oidc } from './oidc.ts';
 
 export const ROLES = [
   'control',
@@ -180,6 +181,7 @@ export interface Cluster {
   readonly alertReceivers?: AlertReceivers;
   /** Of the service `keystone`. */
   readonly ldap?: Ldap;
+  readonly oidc?: Oidc;
   readonly backups?: ScheduledBackups;
   /** Keystone domains other than Default that the spec and its files name. */
   readonly loginDomains?: readonly string[];

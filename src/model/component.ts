@@ -57,6 +57,8 @@ export interface EndpointContribution {
   readonly mode: 'http' | 'tcp';
   /** Whom it answers. The spec says at which VIP (model/vip.ts). */
   readonly vips: readonly Audience[];
+  /** With no `vips`: it has no port of its own, and gets the requests below `prefix` from these endpoints. */
+  readonly routedFrom?: { readonly endpoints: readonly string[]; readonly prefix: string };
   readonly backendUse: NetworkUse;
   /** Encrypt on the VIP (http mode only). */
   readonly tls: boolean;

@@ -38,6 +38,8 @@ export interface PortalSettings extends SharedSettings {
   readonly peers: readonly string[];
   /** Keystone domains that users can choose; the first is preselected. */
   readonly domains: readonly string[];
+  /** What the login page calls single sign-on; absent without it. */
+  readonly singleSignOn?: string;
   /** Nova's console proxies, tried in this order: `ws://10.10.10.11:6080`. Without `spice` ones, no viewer file is offered. */
   readonly consoles: { readonly vnc: readonly string[]; readonly spice: readonly string[] };
   /** The portal asks Nova for no console on a host that is silent. */
@@ -76,6 +78,8 @@ export const PORTAL_ROUTES = {
   health: '/health',
   /** POST `{user, password, domain?}` as JSON: 200 and Set-Cookie, 401, or 429 after too many wrong passwords. */
   logIn: '/api/login',
+  /** POST `token` as a form, from Keystone's page at the end of a single sign-on: 303 to the list, and Set-Cookie. */
+  singleSignOn: '/api/sso',
   logOut: '/api/logout',
   /** GET: a `PortalSession`. */
   session: '/api/session',
@@ -117,6 +121,8 @@ export interface ProjectList {
 export interface PortalSession {
   readonly domains: readonly string[];
   readonly hasViewer: boolean;
+  /** Its label. */
+  readonly singleSignOn?: string;
   /** Absent before log-in. */
   readonly user?: { readonly name: string; readonly secondsLeft: number };
 }

@@ -43,6 +43,7 @@ const PROCESSES: Readonly<
   keystone: { fixed: 4, perWorker: 0 },
   glance: { fixed: 0, perWorker: 1 },
   placement: { fixed: 0, perWorker: 1 },
+  barbican: { fixed: 0, perWorker: 1 },
   horizon: { fixed: 0, perWorker: 1 },
   gnocchi: { fixed: 2, perWorker: 1 },
   swift: { fixed: 0, perWorker: 1, databases: 0 },

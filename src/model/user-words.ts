@@ -18,6 +18,7 @@ export const CAPABILITY_WORDS: Readonly<Record<Capability, string>> = {
   'object-storage': 'object storage',
   metering: 'metrics',
   'load-balancer': 'making load balancers',
+  keys: 'keys of encrypted volumes',
   'instance-survival': 'the instances on it',
   desktops: 'screens of desktops',
 };

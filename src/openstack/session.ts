@@ -42,6 +42,7 @@ const TYPES = {
   metric: ['metric'],
   alarming: ['alarming'],
   'load-balancer': ['load-balancer'],
+  'key-manager': ['key-manager'],
 } as const;
 
 export type Service = keyof typeof TYPES;
@@ -225,6 +226,7 @@ function rootOf(service: Service, url: string, projectId: string): string {
     metric: '',
     alarming: '',
     'load-balancer': '/v2',
+    'key-manager': '/v1',
   };
   const suffix = wanted[service];
   // Swift's ends in the project's account, `AUTH_<id>`.

@@ -32,8 +32,16 @@ export async function checkPassword(portal: Portal, credentials: Credentials): P
   const { token, content } = await issue(portal, { identity, scope: 'unscoped' }).catch((error: unknown) => {
     throw isStatus(error, 400, 401) ? new Refusal('wrong-password') : error;
   });
-  const { id, name } = content.user;
-  return { token, user: { id, name, session: content.audit_ids[0], expires: Date.parse(content.expires_at) } };
+  return loginWith(token, content);
+}
+
+/** An unscoped token that single sign-on has issued. */
+export async function checkToken({ client, settings }: Portal, token: string): Promise<Login> {
+  const call = { path: '/auth/tokens?nocatalog', headers: { 'x-subject-token': token }, deadlineMs: DEADLINE_MS };
+  const endpoint = { service: 'identity', root: settings.api.identity, token } as const;
+  const { token: content } = await send<{ readonly token: Token }>(client, endpoint, call);
+  if (content.project !== undefined || !('OS-FEDERATION' in content.user)) throw new Refusal('bad-request');
+  return loginWith(token, content);
 }
 
 /** The enabled projects in which the user has a role, sorted by name. */
@@ -89,6 +97,10 @@ export async function serviceSession(settings: IdleSettings, { client }: World):
 
 export function byName(a: { readonly name: string }, b: { readonly name: string }): number {
   return NAMES.compare(a.name, b.name);
+}
+
+function loginWith(token: string, { user: { id, name }, audit_ids, expires_at }: Token): Login {
+  return { token, user: { id, name, session: audit_ids[0], expires: Date.parse(expires_at) } };
 }
 
 function identityOf({ user, domain, password }: Credentials): unknown {

@@ -143,3 +143,32 @@ describe('log-in', () => {
     await expect(p.a.screen(refOf(p.cloud.servers[0]), cookie)).rejects.toThrow('401');
   });
 });
+
+describe('single sign-on', () => {
+  const post = async ({ url }: PortalClient, token: string, origin = 'https://desk.example.org') =>
+    fetch(url + PORTAL_ROUTES.singleSignOn, {
+      method: 'POST',
+      headers: { origin },
+      body: `token=${token}`,
+      redirect: 'manual',
+    });
+
+  it('takes only an unscoped, federated token from its own origin', async () => {
+    await using p = await twoPortals((settings) => ({ ...settings, singleSignOn: 'Campus' }));
+    p.cloud.tokens.set('good', { user: 'anna', isFederated: true }).set('local', { user: 'anna' });
+    p.cloud.tokens.set('scoped', { user: 'anna', isFederated: true, project: 'algo-anna' });
+    const [cookie] = (await post(p.a, 'good')).headers.getSetCookie();
+    expect((await p.b.get(desktops, cookie)).status).toBe(200);
+    for (const token of ['local', 'scoped', 'unknown']) {
+      const { headers } = await post(p.a, token);
+      expect([headers.get('location'), headers.getSetCookie()]).toEqual(['/?failed', []]);
+    }
+    expect((await post(p.a, 'good', 'https://other.example.org')).status).toBe(403);
+  });
+
+  it('is off unless the spec has it', async () => {
+    await using p = await twoPortals();
+    p.cloud.tokens.set('good', { user: 'anna', isFederated: true });
+    expect((await post(p.a, 'good')).status).toBe(400);
+  });
+});

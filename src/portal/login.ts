@@ -7,7 +7,7 @@ import { json } from './answer.ts';
 import type { Answer } from './answer.ts';
 import { MOST_GUESSES, accountKey } from './guesses.ts';
 import { reasonOf } from './journal.ts';
-import { checkPassword, revoke } from './keystone.ts';
+import { checkPassword, checkToken, revoke } from './keystone.ts';
 import type { Credentials } from './keystone.ts';
 import type { LogInResult } from './metrics.ts';
 import { endEverywhere, guessesEverywhere } from './peers.ts';
@@ -46,9 +46,14 @@ export function requireLogin(portal: Portal, request: IncomingMessage): Login {
 }
 
 export function sessionDocument(portal: Portal, login: Login | undefined): PortalSession {
-  const { domains, consoles } = portal.settings;
+  const { domains, consoles, singleSignOn } = portal.settings;
   const user = login && { name: login.user.name, secondsLeft: secondsLeft(portal, login.user) };
-  return { domains, hasViewer: consoles.spice.length > 0, ...(user && { user }) };
+  return {
+    domains,
+    hasViewer: consoles.spice.length > 0,
+    ...(singleSignOn !== undefined && { singleSignOn }),
+    ...(user && { user }),
+  };
 }
 
 export async function logIn(portal: Portal, request: IncomingMessage): Promise<Answer> {
@@ -74,6 +79,23 @@ export async function logIn(portal: Portal, request: IncomingMessage): Promise<A
     const result = RESULTS[code] ?? 'error';
     record(result, result === 'error' ? reasonOf(error) : undefined);
     return json(status, { error: code });
+  }
+}
+
+/** The end of a single sign-on. A failure leads back to the login page. */
+export async function logInWithToken(portal: Portal, request: IncomingMessage): Promise<Answer> {
+  const token = new URLSearchParams(await bodyOf(request, 8192)).get('token') ?? '';
+  if (portal.settings.singleSignOn === undefined || !/^[\w=-]+$/.test(token)) throw new Refusal('bad-request');
+  const client = clientAddress(request);
+  try {
+    const login = await portal.loginShares(client, async () => checkToken(portal, token));
+    portal.metrics.loggedIn('ok');
+    portal.journal('login', { result: 'ok', user: login.user.name, method: 'sso', client });
+    return { status: 303, headers: { location: '/', 'set-cookie': sessionCookie(portal, login) } };
+  } catch (error) {
+    portal.metrics.loggedIn('error');
+    portal.journal('login', { result: 'error', method: 'sso', client, reason: reasonOf(error) });
+    return { status: 303, headers: { location: '/?failed' } };
   }
 }
 
@@ -133,10 +155,11 @@ async function attempt(portal: Portal, { key, share, credentials, request }: Att
   }
 }
 
-function cookiesFor({ sealer, clock }: Portal, login: Login, device: Device): string[] {
-  const mark = sealer.seal('device', device, clock.now() + DEVICE_SECONDS * 1000);
-  return [
-    `${SESSION_COOKIE}=${sealer.seal('session', login, login.user.expires)}; ${ATTRIBUTES}`,
-    `${DEVICE_COOKIE}=${mark}; ${ATTRIBUTES}; Max-Age=${DEVICE_SECONDS}`,
-  ];
+function cookiesFor(portal: Portal, login: Login, device: Device): string[] {
+  const mark = portal.sealer.seal('device', device, portal.clock.now() + DEVICE_SECONDS * 1000);
+  return [sessionCookie(portal, login), `${DEVICE_COOKIE}=${mark}; ${ATTRIBUTES}; Max-Age=${DEVICE_SECONDS}`];
+}
+
+function sessionCookie({ sealer }: Portal, login: Login): string {
+  return `${SESSION_COOKIE}=${sealer.seal('session', login, login.user.expires)}; ${ATTRIBUTES}`;
 }

@@ -7,7 +7,7 @@ import type { Answer } from './answer.ts';
 import type { Assets } from './assets.ts';
 import { describe, desktopsInProject, desktopsOf } from './desktops.ts';
 import { projectsOf } from './keystone.ts';
-import { logIn, logOut, loginOf, requireLogin, sessionDocument } from './login.ts';
+import { logIn, logInWithToken, logOut, loginOf, requireLogin, sessionDocument } from './login.ts';
 import { act, readDesktop } from './nova.ts';
 import { PEER_PATH, answerPeer } from './peers.ts';
 import type { Portal } from './portal.ts';
@@ -33,6 +33,7 @@ export async function answerUser(portal: Portal, assets: Assets, request: Incomi
   if (request.method !== 'POST') throw new Refusal('bad-request');
   requireOwnOrigin(portal, request);
   if (path === PORTAL_ROUTES.logIn) return logIn(portal, request);
+  if (path === PORTAL_ROUTES.singleSignOn) return logInWithToken(portal, request);
   if (path === PORTAL_ROUTES.logOut) return logOut(portal, request);
   if (route?.part === undefined) throw new Refusal('not-found');
   return useDesktop(portal, request, { ...route, part: route.part });

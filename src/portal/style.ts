@@ -21,7 +21,7 @@ button.danger{background:var(--bad-bg);border-color:var(--bad-line);color:var(--
 const LOGIN = `
 .login{max-width:24rem;margin:10vh auto 2rem;padding:0 1rem}.login form{display:grid;gap:1rem;padding:2rem}.login .trouble{margin:0}
 .login label,dialog label{display:grid;gap:.3rem;font-weight:600;font-size:.9rem}.login :is(input,select),dialog input{font-weight:400;font-size:1rem;width:100%;border-color:var(--soft)}
-.login .monitor{width:6.5rem;margin:0 auto}.login h1,.login h1+p{text-align:center}.login h1+p{margin-top:-.7rem}
+.login .monitor{width:6.5rem;margin:0 auto}.login h1,.login h1+p,.login .or{text-align:center}.login h1+p{margin-top:-.7rem}
 `;
 
 const DESKTOPS = `

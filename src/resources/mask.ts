@@ -9,7 +9,7 @@ const PATTERNS: readonly { readonly before: string; readonly value: string; read
   { before: '(://|,)[^:/@, \\t\\n]*:', value: '[^@/, \\t\\n]+', after: '@' },
   {
     before:
-      '^[ \\t]*"?[a-z0-9_.-]*(password|passwd|passphrase|auth_pass|secret|credential|admin_token|auth_token|encryption_key|sst_auth)[a-z0-9_.-]*"?[ \\t]*[=: \\t][ \\t]*',
+      '^[ \\t]*"?[a-z0-9_.-]*(password|passwd|passphrase|auth_pass|secret|credential|admin_token|auth_token|encryption_key|kek|sst_auth)[a-z0-9_.-]*"?[ \\t]*[=: \\t][ \\t]*',
     value: '[^/ \\t\\n=].*',
     after: '$',
   },

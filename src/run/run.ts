@@ -76,6 +76,8 @@ export interface RunInput {
   readonly mailPassword?: string;
   /** With which Keystone binds to the directory. */
   readonly ldapPassword?: string;
+  /** The client secret of single sign-on. */
+  readonly oidcSecret?: string;
   /** The files that `backups` names, by the names of their secrets. */
   readonly backupSecrets?: ReadonlyMap<string, string>;
   /** The same for Cinder's SAN backends. */

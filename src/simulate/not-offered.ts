@@ -20,12 +20,13 @@ const GIVEN_BY: Readonly<Record<Capability, string>> = {
   'object-storage': 'swift',
   metering: 'gnocchi',
   'load-balancer': 'octavia',
+  keys: 'barbican',
   'instance-survival': 'nova',
   desktops: 'desktops',
 };
 
 /** Those that need no host for instances. */
-const APART: readonly Capability[] = ['identity', 'object-storage', 'metering'];
+const APART: readonly Capability[] = ['identity', 'object-storage', 'metering', 'keys'];
 
 /** Empty: it is offered, or the spec does not ask for it. */
 export function whyNotOffered(

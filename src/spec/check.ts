@@ -112,6 +112,7 @@ const JUDGEMENTS: ReadonlySet<string> = new Set<`spec.${SpecRuleFile}`>([
   'spec.ipv6-inside',
   'spec.ldap',
   'spec.mirror-hosts',
+  'spec.oidc',
   'spec.promise-not-kept',
   'spec.quorum-membership',
 ]);

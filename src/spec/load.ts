@@ -42,7 +42,10 @@ export async function loadSpec(path: string, today?: string, edited?: string): P
 }
 
 function withLoginDomains(check: SpecCheck, files: readonly CloudFile[]): SpecCheck {
-  const domains = loginDomains(files, check.cluster?.ldap?.domain);
+  // The users of single sign-on have no password.
+  const domains = loginDomains(files, check.cluster?.ldap?.domain).filter(
+    (name) => name !== check.cluster?.oidc?.domain,
+  );
   if (check.cluster === undefined || domains.length === 0) return check;
   return { ...check, cluster: { ...check.cluster, loginDomains: domains } };
 }

@@ -20,6 +20,7 @@ import { resolveVips } from './resolve-vips.ts';
 import { withProfile } from './tuning.ts';
 import type { Profile } from './services/service.ts';
 import type { ClusterSpec, HostSpec, NetworkSpec } from './schema.ts';
+import { resolveOidc } from './oidc.ts';
 
 export interface ResolvedSpec {
   readonly cluster: Cluster;
@@ -69,6 +70,7 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
     ...given('existingCeph', existingCeph),
     ...given('alertReceivers', resolveAlertReceivers(spec, beside)),
     ...given('ldap', resolveLdap(spec, beside)),
+    ...given('oidc', resolveOidc(spec, beside)),
     ...given('backups', resolveBackups(spec, beside, defaults)),
     overrides: { ...files, all: withProfile(tuning, files.all, { defaults, leaves }) },
     ...resolveAccess(spec, directory, defaults),

@@ -11,7 +11,7 @@ export type { ServiceName };
 const ORDER: readonly ServiceName[] = [
   'base', 'chrony', 'certificates', 'firewall',
   'galera', 'rabbitmq', 'memcached', 'haproxy', 'keepalived', 'keystone', 'pacemaker', 'qdevice', 'mariadb', 'drbd', 'etcd', 'valkey',
-  'glance', 'placement', 'nova', 'neutron', 'cinder', 'horizon', 'heat', 'swift', 'ceilometer', 'gnocchi', 'aodh', 'octavia',
+  'glance', 'placement', 'nova', 'neutron', 'cinder', 'horizon', 'heat', 'swift', 'ceilometer', 'gnocchi', 'aodh', 'octavia', 'barbican',
   'ceph', 'radosgw', 'instance-ha', 'exporters', 'monitoring', 'logs', 'desktops', 'vdi-edge',
 ]; // prettier-ignore
 

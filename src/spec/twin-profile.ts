@@ -37,7 +37,7 @@ export interface TwinnedCluster {
 }
 
 export function layTwinProfile(cluster: Cluster, settings: TwinSettings): TwinnedCluster {
-  const outside = [layCeph, layDeviceClasses, laySan, layNfs, laySwift, layLdap, layAcme, layBackups];
+  const outside = [layCeph, layDeviceClasses, laySan, layNfs, laySwift, layLdap, layOidc, layAcme, layBackups];
   const steps = [
     ...outside,
     layServices,
@@ -94,6 +94,13 @@ function laySwift(cluster: Cluster): TwinnedCluster {
   const differences = changed('services.swift.devices', values, 'a container has no disks of its own');
   if (differences.length === 0) return { cluster, differences };
   return { cluster: { ...cluster, services: { ...cluster.services, swift: { ...twin } } }, differences };
+}
+
+function layOidc(cluster: Cluster): TwinnedCluster {
+  if (cluster.oidc === undefined) return { cluster, differences: [] };
+  const values = { real: cluster.oidc.issuer, twin: 'unreachable, unless it runs in the lab' };
+  const reason = 'the lab has no uplink: single sign-on is deployed, but nobody can log in with it';
+  return { cluster, differences: [difference('services.keystone.oidc.issuer', values, reason)] };
 }
 
 /** The settings stay, so the twins rehearse a cloud whose directory is down. */

@@ -19,6 +19,7 @@ import imageRestore from '#programs/backups/programs/image_restore.py';
 import images from '#programs/backups/programs/images.py';
 import inventory from '#programs/backups/programs/inventory.py';
 import job from '#programs/backups/programs/job.py';
+import keys from '#programs/backups/programs/keys.py';
 import parallel from '#programs/backups/programs/parallel.py';
 import proof from '#programs/backups/programs/proof.py';
 import records from '#programs/backups/programs/records.py';
@@ -53,6 +54,7 @@ export const SCHEDULER_MODULES = {
   export_rbd: exportRbd,
   inventory,
   job,
+  keys,
   parallel,
   proof,
   records,

@@ -20,7 +20,7 @@ import { AGENT_PORT, CONFIG, NAME } from './layout.ts';
 export const ACCOUNT = 'hastack_backups';
 
 /** What follows each URL of the catalogue. */
-const APIS = { identity: '', compute: '', volumev3: '', network: '/v2.0', image: '/v2' };
+const APIS = { identity: '', compute: '', volumev3: '', network: '/v2.0', image: '/v2', 'key-manager': '/v1' };
 
 export function schedulerFiles(ctx: HostContext, backups: ScheduledBackups): readonly Resource[] {
   const brought = (['key', 'ca', 'identity', 'knownHosts'] as const).filter((name) => name in backups.files);

@@ -32,7 +32,7 @@ import { API, endpoint } from './endpoint.ts';
 import { cinderFailure } from './failure.ts';
 import { backendGuard } from './guard.ts';
 import { sanFiles } from './san.ts';
-import { volumeTypes } from './volume-types.ts';
+import { encryptedVolumeType, volumeTypes } from './volume-types.ts';
 import {
   VOLUME_SERVICE,
   movingVolumeGroup,
@@ -76,6 +76,7 @@ export default component({
     'etcd',
     'ceph',
     'glance',
+    'barbican',
     'cinder-nfs',
     'cinder-lvm',
     'multipath',
@@ -127,7 +128,7 @@ export default component({
     },
     {
       on: 'one',
-      resources: ({ cluster }) => [databaseSchema(), ...volumeTypes(cluster)],
+      resources: ({ cluster }) => [databaseSchema(), ...volumeTypes(cluster), ...encryptedVolumeType(cluster)],
     },
     {
       on: 'members',

@@ -15,6 +15,7 @@ import type { VolumeStore } from '../../model/volume-store.ts';
 import { backupOptions } from './backups.ts';
 import { volumeServiceMoves } from './moving.ts';
 import { sanSections } from './san.ts';
+import { keyManagerSections } from '../oslo/key-manager.ts';
 
 const NAME = 'cinder';
 export const BACKUP_KEY_SECRET = 'ceph/client.cinder-backup';
@@ -72,6 +73,7 @@ export function cinderConf(ctx: HostContext): ConfigTree {
     // Since OSSA-2023-003 Nova and Glance want to see the service's own token too.
     service_user: serviceUserSection(ctx, NAME),
     nova: { ...clientSection(ctx, NAME), interface: 'internal' },
+    ...keyManagerSections(ctx, NAME),
     ...coordination(ctx),
     oslo_messaging_rabbit: RABBIT,
     oslo_concurrency: concurrencySection(NAME),

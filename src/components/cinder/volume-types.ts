@@ -8,6 +8,7 @@ import { sh } from '../../remote/shell.ts';
 import { runOnce } from '../../resources/run.ts';
 import { overriddenValues } from '../shared/timers.ts';
 import { storeBackend } from './config.ts';
+import { encryptedType } from '../../model/key-manager.ts';
 
 const KEY = 'volume_backend_name';
 const TYPES = 'FROM cinder.volume_types t WHERE t.deleted = 0';
@@ -44,10 +45,7 @@ export function volumeTypes(cluster: Cluster): readonly Resource[] {
   const open = [...foreign, ...missing, toMove, `${toTie} AND t.name = '__DEFAULT__'`];
   const statements = [
     'START TRANSACTION',
-    ...backends.flatMap(({ type, backend }) => [
-      `INSERT INTO cinder.volume_types (created_at, deleted, id, name, is_public) SELECT UTC_TIMESTAMP(), 0, UUID(), '${type}', 1 FROM DUAL WHERE NOT EXISTS (SELECT 1 ${TYPES} AND t.name = '${type}')`,
-      `${tie(backend)} AND t.name = '${type}'`,
-    ]),
+    ...backends.flatMap(({ type, backend }) => [create(type), `${tie(backend)} AND t.name = '${type}'`]),
     tie(store),
     move,
     'COMMIT',
@@ -60,6 +58,35 @@ export function volumeTypes(cluster: Cluster): readonly Resource[] {
       script: `foreign=$(${query(foreign)})\n[ -z "$foreign" ] || { echo "$foreign"; exit 1; }\n${query(statements)}`,
     }),
   ];
+}
+
+/** On the store, with LUKS 1, which QEMU decrypts itself. A type of that name that encrypts already is left as it is. */
+export function encryptedVolumeType(cluster: Cluster): readonly Resource[] {
+  const type = encryptedType(cluster);
+  if (type === undefined) return [];
+  const named = `${TYPES} AND t.name = '${type}'`;
+  const encrypts = 'EXISTS (SELECT 1 FROM cinder.encryption e WHERE e.volume_type_id = t.id AND e.deleted = 0)';
+  const foreign = `SELECT 'the volume type ${type} exists and does not encrypt: rename it, or set services.barbican.volumeType' ${named} AND NOT ${encrypts}`;
+  const missing = `SELECT 'creates the volume type ${type}' FROM DUAL WHERE NOT EXISTS (SELECT 1 ${named})`;
+  const hasBackends = cephTiers(cluster).length + sanBackends(cluster).length > 0;
+  const statements = [
+    'START TRANSACTION',
+    create(type),
+    `INSERT INTO cinder.encryption (created_at, deleted, encryption_id, volume_type_id, provider, cipher, key_size, control_location) SELECT UTC_TIMESTAMP(), 0, UUID(), t.id, 'luks', 'aes-xts-plain64', 256, 'front-end' ${named} AND NOT ${encrypts}`,
+    ...(hasBackends ? [`${tie(storeBackend(cluster))} AND t.name = '${type}'`] : []),
+    'COMMIT',
+  ];
+  return [
+    runOnce({
+      name: 'cinder-encrypted-type',
+      unless: `open=$(${query([foreign, missing])}) || exit 1\n[ -z "$open" ] || { echo "$open" >&3; exit 1; }`,
+      script: `foreign=$(${query([foreign])})\n[ -z "$foreign" ] || { echo "$foreign"; exit 1; }\n${query(statements)}`,
+    }),
+  ];
+}
+
+function create(type: string): string {
+  return `INSERT INTO cinder.volume_types (created_at, deleted, id, name, is_public) SELECT UTC_TIMESTAMP(), 0, UUID(), '${type}', 1 FROM DUAL WHERE NOT EXISTS (SELECT 1 ${TYPES} AND t.name = '${type}')`;
 }
 
 function tie(backend: string): string {

@@ -27,6 +27,7 @@ export function portalSettings(ctx: HostContext): PortalSettings {
       .filter((each) => each !== address)
       .map(internalUrl),
     domains: domainsOf(ctx.cluster),
+    ...(ctx.cluster.oidc && { singleSignOn: ctx.cluster.oidc.label }),
     consoles: { vnc: consoles(CONSOLE_PORT), spice: hasSpice(ctx.cluster) ? consoles(SPICE_PORT) : [] },
     computeHosts: ctx
       .members('nova-compute')

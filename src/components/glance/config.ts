@@ -12,6 +12,7 @@ import { isMirrored } from '../shared/mirror.ts';
 import { MIRROR_DIRECTORY } from '../shared/mirror-place.ts';
 import { MIDDLEWARE, POLICY, concurrencySection } from '../oslo/sections.ts';
 import { swiftSection } from './object-store.ts';
+import { keyManagerSections } from '../oslo/key-manager.ts';
 
 export const NAME = 'glance';
 export const PORT = 9292;
@@ -50,6 +51,7 @@ export function glanceConf(ctx: HostContext): ConfigTree {
     os_glance_tasks_store: { filesystem_store_datadir: `${DATA}/tasks` },
     database: databaseSection(ctx, NAME),
     keystone_authtoken: authtokenSection(ctx, NAME, 'image'),
+    ...keyManagerSections(ctx, NAME),
     paste_deploy: { flavor: 'keystone' },
     oslo_concurrency: concurrencySection(NAME),
     oslo_middleware: MIDDLEWARE,

@@ -147,10 +147,12 @@ function peerLines(ctx: HostContext): readonly Line[] {
 
 function endpointSections(ctx: HostContext, endpoint: Contributed<EndpointContribution>): readonly HaproxySection[] {
   const backend: HaproxySection = { keyword: 'backend', name: endpoint.name, lines: backendLines(ctx, endpoint) };
+  if (endpoint.routedFrom !== undefined) return [backend];
+  const routes = routeLines(ctx, endpoint.name);
   if (endpoint.edge !== undefined)
     return [
       ...balancedVips(ctx, endpoint).flatMap((vip) =>
-        edgeFrontends(endpoint, { vip, maxConnections: maxConnections(ctx), challenges: challengeLines(ctx) }),
+        edgeFrontends(endpoint, { vip, maxConnections: maxConnections(ctx), challenges: challengeLines(ctx), routes }),
       ),
       backend,
     ];
@@ -168,10 +170,19 @@ function endpointSections(ctx: HostContext, endpoint: Contributed<EndpointContri
           ]
         : []),
       ...bodyLimit(endpoint),
+      ...routes,
       ['default_backend', endpoint.name],
     ],
   };
   return [frontend, backend];
+}
+
+function routeLines(ctx: HostContext, frontend: string): readonly Line[] {
+  return ctx
+    .contributions('endpoint')
+    .flatMap(({ name, routedFrom: from }) =>
+      from?.endpoints.includes(frontend) ? [['use_backend', name, 'if', '{', 'path_beg', from.prefix, '}']] : [],
+    );
 }
 
 /**

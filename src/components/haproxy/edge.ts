@@ -29,6 +29,8 @@ interface Site {
   readonly maxConnections: number;
   /** Rules that answer ACME's challenges. */
   readonly challenges: readonly Line[];
+  /** Rules that send some paths to other backends. */
+  readonly routes: readonly Line[];
 }
 
 /**
@@ -41,7 +43,7 @@ export function addressCertificate({ name }: Vip): string {
 
 export function edgeFrontends(
   endpoint: EndpointContribution,
-  { vip, maxConnections, challenges }: Site,
+  { vip, maxConnections, challenges, routes }: Site,
 ): readonly HaproxySection[] {
   const { name, port, edge } = endpoint;
   const proxies = edge?.proxyFrom ?? [];
@@ -76,6 +78,7 @@ export function edgeFrontends(
         ['http-request', 'set-header', 'X-Forwarded-For', '%[src]'],
         ['http-request', 'set-header', 'X-Forwarded-Proto', 'https'],
         ['http-after-response', 'set-header', 'Strict-Transport-Security', HSTS],
+        ...routes,
         ['default_backend', name],
       ],
     },

@@ -7,6 +7,8 @@ import type { HostContext } from '../../model/component.ts';
 import { DOMAIN, regionOf } from '../oslo/identity.ts';
 import { CA_FILE, cacheServers } from '../oslo/sections.ts';
 import { vipAddress } from '../shared/vips.ts';
+import { FEDERATION } from '../../model/oidc.ts';
+import { loginOrigin } from '../sso/keystone.ts';
 
 export const NAME = 'horizon';
 export const KEY_SECRET = 'horizon/secret-key';
@@ -46,6 +48,23 @@ function ownSettings(ctx: HostContext): Record<string, Python> {
     FILE_UPLOAD_TEMP_DIR: '/var/tmp',
     OPENSTACK_CINDER_FEATURES: { enable_backup: true },
     ...domainSettings(ctx),
+    ...ssoSettings(ctx),
+  };
+}
+
+function ssoSettings(ctx: HostContext): Record<string, Python> {
+  const { oidc } = ctx.cluster;
+  if (oidc === undefined) return {};
+  return {
+    WEBSSO_ENABLED: true,
+    WEBSSO_CHOICES: [
+      [FEDERATION.protocol, oidc.label],
+      ['credentials', 'Cloud account'],
+    ],
+    WEBSSO_INITIAL_CHOICE: FEDERATION.protocol,
+    WEBSSO_KEYSTONE_URL: `${loginOrigin(ctx, NAME)}/v3`,
+    // Otherwise it would send the token to whichever site the browser came from.
+    WEBSSO_USE_HTTP_REFERER: false,
   };
 }
 

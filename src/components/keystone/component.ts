@@ -36,6 +36,7 @@ import { ldapGuard } from './ldap/guard.ts';
 import { ldapDomain, ldapFiles, ldapForgotten, ldapHealth, ldapLeftovers, withLdapHandler } from './ldap/resources.ts';
 import { PROBE_SECRET, catalogue, setUp } from './objects.ts';
 import { credentialKeys, credentialMigration } from './credential-keys.ts';
+import { beforeKeystone, ssoFiles, ssoProvider, withSso } from '../sso/keystone.ts';
 
 const UNIT = 'unit:keystone';
 const DATABASE_SECRET = 'keystone/database';
@@ -86,7 +87,7 @@ export default component({
   ],
   steps: [
     { on: 'each', resources: hostResources },
-    { on: 'one', resources: (ctx) => [...setUp(ctx), ...ldapDomain(ctx)] },
+    { on: 'one', resources: (ctx) => [...setUp(ctx), ...ldapDomain(ctx), ...ssoProvider(ctx)] },
     {
       on: 'members',
       group: (ctx) => apiGroup(ctx, { id: 'keystone', unit: 'keystone', endpoint, healthPath: HEALTH_PATH }),
@@ -113,6 +114,7 @@ export default component({
 function hostResources(ctx: HostContext): readonly Resource[] {
   return [
     ...ldapFiles(ctx, UNIT),
+    ...ssoFiles(ctx, UNIT),
     configFile(ctx, {
       path: KEYSTONE_CONF,
       format: 'ini',
@@ -128,7 +130,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       tree: keystoneUwsgi(ctx),
       notifies: [UNIT],
     }),
-    wsgiProgram(withLdapHandler(PROGRAM, ctx), UNIT),
+    wsgiProgram(withSso(withLdapHandler(PROGRAM, ctx), ctx), UNIT),
     ...ldapLeftovers(ctx),
     keyRepository({ path: FERNET_KEYS, owner: 'keystone', keys: parseRing(ctx.secret(FERNET_SECRET)).keys }),
     ...credentialKeys(ctx),
@@ -143,9 +145,9 @@ function hostResources(ctx: HostContext): readonly Resource[] {
   ];
 }
 
-function keystoneUnit({ cluster }: ClusterContext): ConfigTree {
-  const tree = uwsgiUnit({ name: 'keystone', ini: UWSGI_INI });
-  return { ...tree, Service: { ...tree['Service'], ...beforeClients(cluster) } };
+function keystoneUnit(ctx: ClusterContext): ConfigTree {
+  const tree = uwsgiUnit({ name: 'keystone', ini: UWSGI_INI, before: beforeKeystone(ctx) });
+  return { ...tree, Service: { ...tree['Service'], ...beforeClients(ctx.cluster) } };
 }
 
 function failure(ctx: ClusterContext): FailureRule {

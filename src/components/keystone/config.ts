@@ -11,6 +11,7 @@ import type { TimerContext } from '../shared/timers.ts';
 import { uwsgiIni } from '../oslo/uwsgi.ts';
 import type { WsgiProgram } from '../oslo/wsgi-program.ts';
 import { domainConfigDir } from './ldap/layout.ts';
+import { federationSection, ssoSocket } from '../sso/keystone.ts';
 
 export const PORT = 5000;
 /** bcrypt releases the interpreter lock, so threads of one process use several cores. */
@@ -62,6 +63,7 @@ export function keystoneConf(ctx: HostContext): ConfigTree {
     // Rotated by hastack on all hosts together, never by keystone-manage on one: it says how many keys are needed.
     fernet_tokens: { key_repository: FERNET_KEYS, max_active_keys: 3 },
     credential: { key_repository: CREDENTIAL_KEYS },
+    ...federationSection(ctx),
     oslo_middleware: MIDDLEWARE,
     oslo_policy: { enforce_scope: true, enforce_new_defaults: true },
     healthcheck: { detailed: false },
@@ -80,7 +82,7 @@ export const PROGRAM: WsgiProgram = {
 };
 
 export function keystoneUwsgi(ctx: HostContext): ConfigTree {
-  return uwsgiIni({
+  const { uwsgi } = uwsgiIni({
     name: 'keystone',
     address: ctx.address('internal'),
     port: PORT,
@@ -91,4 +93,5 @@ export function keystoneUwsgi(ctx: HostContext): ConfigTree {
     directory: '/var/lib/keystone',
     log: '/var/log/keystone/keystone-uwsgi.log',
   });
+  return { uwsgi: { ...uwsgi, ...ssoSocket(ctx) } };
 }

@@ -14,6 +14,7 @@ import { novaNotifications, usageAudit } from '../shared/telemetry.ts';
 import { REPORTS } from '../shared/timers.ts';
 import { usesMultipath } from '../../model/storage-tiers.ts';
 import { CEPH_FSID_SECRET, volumeStore } from '../../model/volume-store.ts';
+import { keyManagerSections } from '../oslo/key-manager.ts';
 
 const NAME = 'nova';
 export const CONF = '/etc/nova/nova-compute.conf';
@@ -51,6 +52,7 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
     neutron: client,
     cinder: cinderSection(ctx, NAME),
     service_user: serviceUserSection(ctx, NAME),
+    ...keyManagerSections(ctx, NAME),
     vnc: consoleSection(ctx),
     ...(hasSpice(ctx.cluster) ? { spice: spiceSection(ctx) } : {}),
     libvirt: libvirtSection(ctx),

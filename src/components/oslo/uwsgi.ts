@@ -114,19 +114,21 @@ export interface UwsgiUnitOptions {
   readonly ini: string;
   /** Other units name the same directories under /run. */
   readonly shared?: boolean;
+  /** Further lines of ExecStartPre. */
+  readonly before?: readonly string[];
 }
 
 /**
  * Drop-in of the Debian unit; the user stays. While uWSGI stops, its socket goes on taking connections that nobody
  * will answer; so a stop leaves the balancers first, whoever asked for it: an administrator, an upgrade, a reboot.
  */
-export function uwsgiUnit({ name, ini, shared = false }: UwsgiUnitOptions): ConfigTree {
+export function uwsgiUnit({ name, ini, shared = false, before = [] }: UwsgiUnitOptions): ConfigTree {
   const leaving = `${LEAVING}/${name}`;
   return {
     Unit: { After: 'network-online.target' },
     Service: {
       // As root: the directory is not the service's.
-      ExecStartPre: `+/usr/bin/rm -f ${leaving}`,
+      ExecStartPre: [`+/usr/bin/rm -f ${leaving}`, ...before],
       ExecStart: ['', `/usr/bin/uwsgi_python3 --ini ${ini}`],
       ExecStop: [`+/usr/bin/install -D /dev/null ${leaving}`, `/usr/bin/sleep ${LEAVE_MS / 1000}`],
       Type: 'simple',

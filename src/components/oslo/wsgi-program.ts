@@ -15,12 +15,16 @@ export interface WsgiProgram {
   readonly imports: readonly string[];
   readonly application: string;
   readonly readRules: string;
+  /** Python at its end, which may replace `application`. */
+  readonly last?: string;
 }
 
-export function wsgiProgram({ path, imports, application, readRules }: WsgiProgram, unit: string): Resource {
+export function wsgiProgram({ path, imports, application, readRules, last }: WsgiProgram, unit: string): Resource {
   return file({
     path,
-    content: fill(template, { IMPORTS: imports.join('\n'), APPLICATION: application, READ_RULES: readRules }),
+    content:
+      fill(template, { IMPORTS: imports.join('\n'), APPLICATION: application, READ_RULES: readRules }) +
+      (last === undefined ? '' : `\n\n${last}\n`),
     notifies: [unit],
   });
 }

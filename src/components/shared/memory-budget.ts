@@ -39,6 +39,7 @@ const SERVICES: Readonly<Record<string, { readonly fixed: number; readonly perWo
   ceilometer: { fixed: 256 },
   octavia: { fixed: 512, perWorker: 192 },
   aodh: { fixed: 576, perWorker: 128 },
+  barbican: { fixed: 0, perWorker: 128 },
 };
 /** Swift's storage servers and their daemons. */
 const SWIFT_STORAGE = { fixed: 768, perWorker: 192 };

@@ -27,7 +27,9 @@ export function balancedVips(
 export function balancedEndpoints(
   ctx: Ctx & Pick<ClusterContext, 'contributions'>,
 ): readonly Contributed<EndpointContribution>[] {
-  return ctx.contributions('endpoint').filter((endpoint) => balancedVips(ctx, endpoint).length > 0);
+  return ctx
+    .contributions('endpoint')
+    .filter((endpoint) => endpoint.routedFrom !== undefined || balancedVips(ctx, endpoint).length > 0);
 }
 
 /** The VIP that this service's members hold. */

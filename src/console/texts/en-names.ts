@@ -29,4 +29,5 @@ export const EN_COMPONENTS: Readonly<Record<string, string>> = {
   ceilometer: 'Ceilometer (metering)',
   octavia: 'Octavia (load balancers)',
   aodh: 'Aodh (alarms)',
+  barbican: 'Barbican (keys)',
 };

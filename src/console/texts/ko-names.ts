@@ -41,6 +41,8 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   ceilometer: 'Ceilometer (계량)',
   'ceilometer-compute': 'Ceilometer 컴퓨트 에이전트',
   aodh: 'Aodh (알람)',
+  sso: '통합 로그인(SSO)',
+  barbican: 'Barbican (키 관리)',
   octavia: 'Octavia (로드 밸런서)',
   amphora: 'Octavia 암포라 공급자',
   'horizon-octavia': 'Horizon 로드 밸런서 패널',
@@ -161,6 +163,7 @@ export const KO_CAPABILITIES = {
   'object-storage': '오브젝트 스토리지',
   metering: '사용량 지표',
   'load-balancer': '로드 밸런서 생성',
+  keys: '암호화 볼륨의 키',
   'instance-survival': '그 서버의 인스턴스',
   desktops: '데스크톱 화면',
 };

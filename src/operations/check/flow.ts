@@ -19,6 +19,8 @@ import type { HostReadings } from './host-readings.ts';
 import type { RunInput } from '../../run/run.ts';
 import { transportTo } from '../../run/transport.ts';
 import { stateLayout } from '../../store/state-directory.ts';
+import type { ProviderFact } from '../../checks/check.ts';
+import { providerSeenFrom } from './identity-provider.ts';
 
 export interface HostReport extends FindingReport {
   /** Hosts that answered. */
@@ -41,9 +43,10 @@ export async function checkHostsFlow(input: RunInput, locate: Locate): Promise<H
   );
   const systems = new Map([...done].map(([name, { system }]) => [name, system] as const));
   const identities = await bmcIdentities(input, new Map(clients), systems);
+  const identityProvider = new Map([...done].flatMap(([name, { provider }]) => (provider ? [[name, provider]] : [])));
   const read = checkInputOf(input.cluster, deployed, done);
   return {
-    ...judge({ ...read, unreachable, bmcs, fencePaths, bmcIdentities: identities }, locate),
+    ...judge({ ...read, unreachable, bmcs, fencePaths, identityProvider, bmcIdentities: identities }, locate),
     reached: [...done.keys()],
   };
 }
@@ -67,6 +70,7 @@ export function judge(input: CheckInput, locate: Locate): FindingReport {
 interface FullReadings extends HostReadings {
   readonly system: HostIdentity;
   readonly fences: readonly FencePath[];
+  readonly provider: ProviderFact | undefined;
 }
 
 async function gather(input: RunInput, deployed: readonly Deployed[]) {
@@ -79,8 +83,9 @@ async function gather(input: RunInput, deployed: readonly Deployed[]) {
     try {
       const readings = await read(name, session);
       const system = await hostIdentity(session, signal);
+      const provider = await providerSeenFrom(session, name, input);
       // Afterwards: the agents would keep the host busy while its clock is compared.
-      return { ...readings, system, fences: await fencePathsFrom(session, deployed, signal) };
+      return { ...readings, system, provider, fences: await fencePathsFrom(session, deployed, signal) };
     } finally {
       await session.close();
     }

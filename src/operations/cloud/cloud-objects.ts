@@ -48,6 +48,8 @@ export interface CloudAccess {
   readonly owner: string;
   /** The read-only domain of the cluster's directory. */
   readonly ldapDomain?: string | undefined;
+  /** That domain's accounts come from single sign-on. */
+  readonly isFederated?: boolean;
   readonly clock: Clock;
   readonly signal?: AbortSignal | undefined;
 }
@@ -59,6 +61,7 @@ export interface CloudWork extends CloudAccess {
   /** Known only of a cluster that hastack deploys. */
   readonly imagesInCeph?: boolean;
   readonly lacksAodh?: boolean;
+  readonly onlyPlans?: true;
   readonly guardConversion?: ConversionGuard;
   /** Called once the cloud is read and the removals are confirmed; may refuse by throwing. */
   readonly beforeChanges?: () => Promise<void>;
@@ -96,7 +99,8 @@ export function cloudAccessOf({ input, context }: Pick<Run, 'input' | 'context'>
     login,
     trust: trustOf({ input, context }),
     owner: cluster.name,
-    ldapDomain: cluster.ldap?.domain,
+    ldapDomain: (cluster.ldap ?? cluster.oidc)?.domain,
+    isFederated: cluster.oidc !== undefined,
     clock,
     signal,
   };
@@ -110,7 +114,7 @@ interface Open extends CloudFound, CloudPlan {
 }
 
 export async function planCloud(work: CloudWork): Promise<CloudPlan & Pick<PlannedCloud, 'warnings'>> {
-  return withCloud(work, async ({ changes: planned, retained, directory, wanted, found }) => {
+  return withCloud({ ...work, onlyPlans: true }, async ({ changes: planned, retained, directory, wanted, found }) => {
     const mistakes = directory.mistakes.map(
       ({ at, message }) => `${at === undefined ? '' : `${formatPosition(at)}: `}${message}`,
     );
@@ -236,7 +240,8 @@ async function withCloud<T>(work: CloudWork, act: (open: Open) => Promise<T>): P
 async function compared(work: CloudWork, client: HttpClient, session: Session): Promise<Open> {
   const { signal, owner, ldapDomain, stateRoot, clock, graceDays = 0 } = work;
   const given = givenRights(stateRoot);
-  const reader = { session, mark: markOf(owner), ldapDomain, lacksAodh: work.lacksAodh, signal };
+  const federated = work.isFederated === true ? { registers: work.onlyPlans !== true } : undefined;
+  const reader = { session, mark: markOf(owner), ldapDomain, federated, lacksAodh: work.lacksAodh, signal };
   const { wanted, ids, directory, ...read } = await answered(work, async () => readCloud(reader, work.wanted, given));
   refuseNamesakes(wanted, read.found);
   refuseRespellings(wanted, read.found);

@@ -14,6 +14,7 @@ import { withExistingNumbers } from './numbering.ts';
 import { listIn, readLists, readRaw } from './raw.ts';
 import type { Details, RawLists } from './raw.ts';
 import { withSpecNames } from './spec-names.ts';
+import { providerList } from './provider-read.ts';
 
 export interface CloudFound {
   readonly found: readonly FoundObject[];
@@ -30,6 +31,8 @@ export interface ReadCloud {
   readonly mark: Mark;
   /** The read-only domain of an LDAP directory. */
   readonly ldapDomain?: string | undefined;
+  /** That domain's accounts come from single sign-on: whether those that Keystone lacks are registered. */
+  readonly federated?: { readonly registers: boolean } | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -43,7 +46,8 @@ export async function readCloud(
   const naming = { mark, adminProject: session.projectId };
   const [list, domain] = [listIn(read), read.ldapDomain];
   const own = await readLists(list, domain);
-  const resolved = await withDirectory({ ...naming, domain, list, lists: own, wanted: written, given, signal });
+  const people = read.federated === undefined ? list : providerList(read, list, read.federated.registers);
+  const resolved = await withDirectory({ ...naming, domain, list: people, lists: own, wanted: written, given, signal });
   const { lists: listed, wanted: inSpec, directory } = resolved;
   const named = withSpecNames(listed, { ...naming, wanted: inSpec });
   const projects = named.projects.filter((project) => notesInTags(mark, project) !== undefined);

@@ -18,6 +18,9 @@ import { readRecords } from './records.ts';
 import type { Records } from './records.ts';
 import { hasPassedGate } from './restore.ts';
 import type { Gate, RestorePart, Restoring, Verdict } from './restore.ts';
+import { keyDifferences, presentKeys, recordedKeys } from './volume-keys.ts';
+import type { VolumeKeys } from './volume-keys.ts';
+import { encryptedType } from '../../model/key-manager.ts';
 
 export interface CloudCheck {
   /** Those of the plan, and after the gate those that it found. */
@@ -49,6 +52,8 @@ interface Result {
 interface Judging {
   readonly ctx: ClusterContext;
   readonly records: Records;
+  /** Undefined without Barbican. */
+  readonly keys: VolumeKeys | undefined;
   readonly host: string;
   /** Used if OVN does not answer this time. */
   readonly earlier?: Northbound;
@@ -72,12 +77,12 @@ export async function checkCloud(tools: BackupTools, input: CheckInput): Promise
     },
   });
   if (!isCloud) return { ...NOTHING_TO_CHECK, gate: { part, decide: async () => pass(NO_CORRECTIONS) } };
-  const { records, planned } = await rehearse(tools, input, part);
+  const { records, keys, planned } = await rehearse(tools, input, part);
   const shown = new Set(planned.differences.map(describeDifference));
   let latest = planned;
   const decide = async (): Promise<Verdict> => {
     if (planned.refusal !== undefined) return { refusal: planned.refusal };
-    latest = await judge(tools, { ctx, records, host: part.host, earlier: planned.northbound }, (each) =>
+    latest = await judge(tools, { ctx, records, keys, host: part.host, earlier: planned.northbound }, (each) =>
       shown.has(describeDifference(each)),
     );
     return latest.refusal === undefined ? pass(latest.corrections) : { refusal: latest.refusal };
@@ -95,22 +100,25 @@ async function rehearse(tools: BackupTools, { ctx, restoring, accept, dryRun }: 
   return withScratch(tools, source, async (scratch, target) => {
     const query = async (sql: string): Promise<string> => ask(tools, host, scratch.query(target, sql));
     const records = await readRecords(query);
-    const planned = await judge(tools, { ctx, records, host }, () => accept);
+    const keys = encryptedType(ctx.cluster) === undefined ? undefined : await recordedKeys(query);
+    const planned = await judge(tools, { ctx, records, keys, host }, () => accept);
     if (planned.refusal === undefined) await query(planned.corrections.sql).catch(notCorrectable);
-    return { records, planned };
+    return { records, keys, planned };
   });
 }
 
 async function judge(
   tools: BackupTools,
-  { ctx, records, host, earlier }: Judging,
+  { ctx, records, keys, host, earlier }: Judging,
   accepted: (difference: Difference) => boolean,
 ): Promise<Result> {
   note(tools, host, "comparing the backup's instances and volumes with the hypervisors and the storage");
   const inventory = await readInventory(tools, ctx);
   const northbound = inventory.northbound.ports.length > 0 ? inventory.northbound : (earlier ?? inventory.northbound);
   const comparison = compare(records, { ...inventory, northbound }, backendsOf(ctx.cluster));
-  const differences = differencesOf(comparison);
+  const found = differencesOf(comparison);
+  const differences =
+    keys === undefined ? found : [...keyDifferences(keys, await presentKeys(tools, ctx), found), ...found];
   if (!anythingAtRisk(comparison))
     return { differences, northbound, refusal: undefined, corrections: correctionsOfRebuilt(comparison) };
   const refused = differences.filter((each) => each.unsafe === true || (each.uncorrected === true && !accepted(each)));

@@ -23,6 +23,7 @@ export interface Difference {
     | 'created'
     | 'deleted'
     | 'duplicate'
+    | 'key'
     | 'unknown';
   readonly detail: string;
   /** The records cannot be corrected, so the restore needs `--accept-differences`. */

@@ -164,9 +164,11 @@ async function prepare(run: Run, tools: BackupTools, { path, manifest, options }
 function wantedParts({ context }: Run, only: readonly string[]): readonly NamedBackup[] {
   const all = backupParts(context);
   const named = all.filter(({ name }) => only.length === 0 || only.includes(name));
-  const needsKeys =
-    context.identity.rotation !== undefined && named.some(({ stream }) => stream?.scratch !== undefined);
-  return all.filter((part) => named.includes(part) || (needsKeys && part.name === 'keystone'));
+  const hasDatabase = named.some(({ stream }) => stream?.scratch !== undefined);
+  const needsKeys = context.identity.rotation !== undefined && hasDatabase;
+  return all.filter((part) =>
+    part.secrets?.withDatabase === true ? hasDatabase : named.includes(part) || (needsKeys && part.name === 'keystone'),
+  );
 }
 
 interface Acting {

@@ -13,6 +13,7 @@ export function remainingWork(run: Pick<Run, 'input' | 'context'>): readonly str
     [true, `the keys that may log in to the hosts as ${cluster.ssh.user}`],
     [cluster.hosts.some(hasBoard), 'the BMC passwords; then run `hastack state bmc` and `hastack apply`'],
     [cluster.ldap !== undefined, "the directory's bind password, and its file"],
+    [cluster.oidc !== undefined, 'the OpenID Connect client secret, and its file'],
     [cluster.alertReceivers?.mail?.password !== undefined, "the mail server's password, and its file"],
     [cluster.alertReceivers !== undefined, 'tokens in the URLs of alert receivers'],
     [cluster.existingCeph !== undefined, "the keys of the external Ceph's users, and their files"],

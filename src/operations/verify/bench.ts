@@ -24,6 +24,10 @@ export interface VerifySettings {
   /** The external network to make where the cloud has none. */
   readonly external?: ExternalNetwork;
   readonly dashboardUrl?: string;
+  /** Of single sign-on. */
+  readonly clientId?: string | undefined;
+  /** Name of the encrypted volume type. */
+  readonly encryptedType?: string | undefined;
 }
 
 export interface GuestImage {

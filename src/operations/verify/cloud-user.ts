@@ -21,6 +21,7 @@ import { administrator, trustOf } from '../../run/identity/administrator.ts';
 import { clusterContext, contributionsOf, urlAt } from '../../run/context.ts';
 import { edgeAuthorities } from '../../run/identity/public-trust.ts';
 import type { Run } from '../../run/run.ts';
+import { encryptedType } from '../../model/key-manager.ts';
 
 export interface UserOptions {
   readonly image: GuestImage | undefined;
@@ -106,6 +107,8 @@ function settingsOf(run: Run, { image, flavor }: UserOptions): VerifySettings {
   return {
     runId: run.id,
     services: servicesOffered(cluster),
+    encryptedType: encryptedType(cluster),
+    clientId: cluster.oidc?.clientId,
     admin: administrator(ctx),
     password: Buffer.from(run.engine.random(18)).toString('base64url'),
     image,

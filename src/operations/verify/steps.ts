@@ -12,10 +12,12 @@ import { networkStep, routerStep, securityGroupStep } from './steps/networks.ts'
 import { objectStep } from './steps/object.ts';
 import { betweenStep, floatingAddressStep, outsideStep, outwardStep } from './steps/reach.ts';
 import { resizeStep } from './steps/resize.ts';
+import { secretStep } from './steps/secret.ts';
 import { snapshotStep } from './steps/snapshot.ts';
 import { stackStep } from './steps/stack.ts';
 import { alarmStep, measureStep } from './steps/telemetry.ts';
-import { attachStep, detachStep, volumeStep } from './steps/volume.ts';
+import { attachStep, detachStep, encryptedVolumeStep, volumeStep } from './steps/volume.ts';
+import { singleSignOnStep } from './steps/single-sign-on.ts';
 
 export const VERIFY_STEPS: readonly VerifyStep[] = [
   logInStep,
@@ -37,6 +39,8 @@ export const VERIFY_STEPS: readonly VerifyStep[] = [
   desktopStep,
   volumeStep,
   attachStep,
+  secretStep,
+  encryptedVolumeStep,
   migrationStep,
   detachStep,
   snapshotStep,
@@ -46,4 +50,5 @@ export const VERIFY_STEPS: readonly VerifyStep[] = [
   stackStep,
   objectStep,
   dashboardStep,
+  singleSignOnStep,
 ];

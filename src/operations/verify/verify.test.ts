@@ -25,12 +25,15 @@ async function cloudWith(options: FakeCloudOptions = {}): Promise<FakeCloud> {
   return cloud;
 }
 
-/** The fake cloud has no portal and no telemetry: desktop-edge.test.ts and telemetry.test.ts of test/real take these steps. */
+/** The fake cloud has none of these services: tests in test/real take these steps. */
 const NOT_FAKED = [
   { name: 'load-balancer', reason: 'octavia is not deployed' },
   { name: 'desktop', reason: 'desktops is not deployed' },
+  { name: 'secret', reason: 'barbican is not deployed' },
+  { name: 'encrypted-volume', reason: 'barbican is not deployed' },
   { name: 'measure', reason: 'ceilometer is not deployed' },
   { name: 'alarm', reason: 'aodh is not deployed' },
+  { name: 'single-sign-on', reason: 'the spec has no services.keystone.oidc' },
 ];
 
 const failedSteps = (report: Awaited<ReturnType<typeof verifyFake>>) => report.steps.filter(({ ok }) => !ok);
@@ -150,7 +153,7 @@ describe('what is not there', () => {
     const report = await verifyFake(cloud);
     expect(failedSteps(report)).toEqual([]);
     expect(report.skipped).toEqual(
-      NOT_FAKED.toSpliced(2, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }),
+      NOT_FAKED.toSpliced(4, 0, { name: 'live-migration', reason: 'cmp1 alone runs instances' }),
     );
     expect(report.steps.find(({ name }) => name === 'between-instances')?.detail).toContain('both on cmp1');
   });

@@ -9,6 +9,7 @@ import { withReading } from './listing.ts';
 import { AGAIN } from './refresh.ts';
 import { report } from './state.ts';
 import type { App } from './state.ts';
+import { SSO_START } from '../../model/oidc.ts';
 
 interface Expected {
   readonly state: DesktopState;
@@ -38,7 +39,15 @@ export async function logIn(app: App, form: HTMLFormElement): Promise<void> {
   }
 }
 
+/** After a log-out in this browser the provider must ask again: the next person may sit at the same computer. */
+export function startSingleSignOn(): void {
+  const query = new URLSearchParams({ origin: location.origin + PORTAL_ROUTES.singleSignOn });
+  if (remembered('hasLoggedOut') !== undefined) query.set('prompt', 'login');
+  location.assign(`${SSO_START}?${query}`);
+}
+
 export async function logOut(app: App): Promise<void> {
+  remembered('hasLoggedOut', 'yes');
   try {
     const session = (await (await post(PORTAL_ROUTES.logOut)).json()) as PortalSession;
     app.change({ session, listing: undefined, problem: undefined, listProblem: undefined, hasViewerFile: false });

@@ -2,10 +2,11 @@
 import { remembered } from '../../console/browser.ts';
 import { h } from '../../console/view.ts';
 import type { Element } from '../../console/view.ts';
-import { logIn, logOut } from './actions.ts';
+import { logIn, logOut, startSingleSignOn } from './actions.ts';
 import { button, monitor, trouble } from './parts.ts';
 import type { View } from './parts.ts';
 import { TEXTS } from './texts.ts';
+import type { PortalSession } from '../../model/portal.ts';
 
 export function bar({ app, t }: View): Element {
   const user = app.state.session?.user;
@@ -33,7 +34,7 @@ export function bar({ app, t }: View): Element {
   );
 }
 
-export function loginView({ app, t }: View, domains: readonly string[]): Element {
+export function loginView({ app, t }: View, { domains, singleSignOn }: PortalSession): Element {
   const submit = (event: Event): void => {
     event.preventDefault();
     void logIn(app, event.currentTarget as HTMLFormElement);
@@ -56,11 +57,23 @@ export function loginView({ app, t }: View, domains: readonly string[]): Element
       monitor('running'),
       h('h1', {}, t.logIn),
       h('p', { class: 'soft' }, t.welcome),
+      singleSignOn !== undefined && [
+        h(
+          'button',
+          { key: 'sso', type: 'button', class: 'main', 'data-first': true, on: { click: startSingleSignOn } },
+          singleSignOn,
+        ),
+        h('p', { key: 'or', class: 'soft or' }, t.orOwnAccount),
+      ],
       h('label', {}, t.user, h('input', { ...user, required: true, maxlength: 255 })),
       h('label', {}, t.password, h('input', { ...password, required: true })),
       domains.length > 1 && h('label', {}, t.domain, h('select', { name: 'domain' }, options)),
       trouble(t, app.state.problem),
-      h('button', { key: 'submit', class: 'main' }, app.state.isLoggingIn === true ? t.loggingIn : t.logIn),
+      h(
+        'button',
+        { key: 'submit', class: singleSignOn === undefined ? 'main' : '' },
+        app.state.isLoggingIn === true ? t.loggingIn : t.logIn,
+      ),
     ),
   );
 }

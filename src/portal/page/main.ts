@@ -16,7 +16,11 @@ import { isWatching, screenView } from './screen-view.ts';
 import type { App, State } from './state.ts';
 import { TEXTS, languageOf } from './texts.ts';
 
-let state: State = { language: languageOf([remembered('language') ?? '', ...navigator.languages]) };
+let state: State = {
+  language: languageOf([remembered('language') ?? '', ...navigator.languages]),
+  // From the end of a single sign-on.
+  ...(location.search === '?failed' && { problem: 'unavailable' }),
+};
 let leaving = new AbortController();
 const app: App = {
   get state() {
@@ -72,7 +76,7 @@ function content(view: View): Child {
   const { session, screen, listProblem } = state;
   if (screen !== undefined) return screenView(view, screen);
   if (session === undefined) return [bar(view), h('main', { class: 'list' }, trouble(view.t, listProblem))];
-  return [bar(view), session.user === undefined ? loginView(view, session.domains) : listView(view)];
+  return [bar(view), session.user === undefined ? loginView(view, session) : listView(view)];
 }
 
 function dialogClosed(): void {

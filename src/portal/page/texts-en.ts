@@ -18,6 +18,7 @@ export const EN = {
   user: 'User name',
   password: 'Password',
   domain: 'Account type',
+  orOwnAccount: 'or with a cloud account',
   ownAccounts: 'Cloud account',
   yours: 'Your desktops',
   classes: 'Your classes',

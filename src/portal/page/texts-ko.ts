@@ -12,6 +12,7 @@ export const KO: typeof EN = {
   user: '사용자 이름',
   password: '비밀번호',
   domain: '계정 종류',
+  orOwnAccount: '또는 클라우드 계정으로 로그인',
   ownAccounts: '클라우드 계정',
   yours: '내 데스크톱',
   classes: '내 수업',

@@ -58,7 +58,7 @@ export async function fakeCloud(clock: Clock) {
       string[]
     >,
     servers: [desktopIn('algo-anna'), desktopIn('algo-ben')] as [FakeServer, FakeServer, ...FakeServer[]],
-    tokens: new Map<string, { user: string; project?: string }>(),
+    tokens: new Map<string, { user: string; project?: string; isFederated?: true }>(),
     /** Console tokens, and their instance. */
     consoles: new Map<string, string>(),
     actions: [] as { id: string; user: string; body: unknown }[],
@@ -91,9 +91,16 @@ export async function fakeCloud(clock: Clock) {
     if (project !== undefined && !projects.includes(project)) return [401];
     const token = `token-${randomUUID()}`;
     cloud.tokens.set(token, { user, ...(project && { project }) });
-    const expires = new Date(clock.now() + TOKEN_MS).toISOString();
-    const content = { user: { id: `id-${user}`, name: user }, audit_ids: [randomUUID()], expires_at: expires };
-    return [201, { token: { ...content, project: project && { id: project, name: project } } }, token];
+    return [201, { token: contentOf({ user, ...(project && { project }) }) }, token];
+  }
+
+  function contentOf({ user, project, isFederated }: { user: string; project?: string; isFederated?: true }): object {
+    return {
+      user: { id: `id-${user}`, name: user, ...(isFederated && { 'OS-FEDERATION': {} }) },
+      audit_ids: [randomUUID()],
+      expires_at: new Date(clock.now() + TOKEN_MS).toISOString(),
+      project: project && { id: project, name: project },
+    };
   }
 
   async function reply(request: IncomingMessage): Promise<Reply> {
@@ -106,6 +113,7 @@ export async function fakeCloud(clock: Clock) {
     }
     const caller = cloud.tokens.get(String(request.headers['x-auth-token']));
     if (caller === undefined) return [401];
+    if (pathname === '/auth/tokens' && request.method === 'GET') return [200, { token: contentOf(caller) }];
     if (pathname === '/auth/tokens')
       return [cloud.tokens.delete(String(request.headers['x-subject-token'])) ? 204 : 404];
     if (pathname === '/auth/projects')

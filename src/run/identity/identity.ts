@@ -22,6 +22,7 @@ import { vipsWithOwnCertificate } from './public-certificate.ts';
 import { RENEW_CA_DAYS, RENEW_DAYS, isDue } from './renewal.ts';
 import { CA_CERTIFICATE, CA_KEY } from './ca-secrets.ts';
 import { keptRotation } from './rotation.ts';
+import { OIDC_SECRET } from '../../model/oidc.ts';
 
 /** What is made anew though it still serves. */
 export type Renewal = 'none' | 'due' | 'all';
@@ -67,6 +68,7 @@ export interface IdentityWish extends Deployment {
   readonly mailPassword?: string;
   /** With which Keystone binds to the directory. */
   readonly ldapPassword?: string;
+  readonly oidcSecret?: string;
   /** The files that `backups` names, by the names of their secrets. */
   readonly backupSecrets?: ReadonlyMap<string, string>;
   /** The same for Cinder's SAN backends. */
@@ -151,6 +153,7 @@ export function identityWish(
     cephKeys,
     mailPassword,
     ldapPassword,
+    oidcSecret,
     backupSecrets,
     sanSecrets,
     access,
@@ -167,6 +170,7 @@ export function identityWish(
     ...(cephKeys === undefined ? {} : { cephKeys }),
     ...(mailPassword === undefined ? {} : { mailPassword }),
     ...(ldapPassword === undefined ? {} : { ldapPassword }),
+    ...(oidcSecret === undefined ? {} : { oidcSecret }),
     ...(backupSecrets === undefined ? {} : { backupSecrets }),
     ...(sanSecrets === undefined ? {} : { sanSecrets }),
     ...(access === undefined ? {} : { access }),
@@ -175,13 +179,14 @@ export function identityWish(
 
 /** Those in files of the operator, never made or kept here. */
 export function broughtSecrets(wish: IdentityWish): ReadonlyMap<string, string> {
-  const { mailPassword, ldapPassword } = wish;
+  const { mailPassword, ldapPassword, oidcSecret } = wish;
   return new Map([
     ...secretsOfCeph(wish),
     ...(wish.backupSecrets ?? []),
     ...(wish.sanSecrets ?? []),
     ...(mailPassword === undefined ? [] : [[MAIL_SECRET, mailPassword] as const]),
     ...(ldapPassword === undefined ? [] : [[LDAP_SECRET, ldapPassword] as const]),
+    ...(oidcSecret === undefined ? [] : [[OIDC_SECRET, oidcSecret] as const]),
   ]);
 }
 

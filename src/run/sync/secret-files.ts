@@ -35,6 +35,7 @@ function ownFiles({
   publicCertificate,
   mailPassword,
   ldapPassword,
+  oidcSecret,
   cephKeys = new Map(),
   backupSecrets = new Map(),
   sanSecrets = new Map(),
@@ -43,6 +44,7 @@ function ownFiles({
     'the certificate of tls.public': publicCertificate && stableJson(publicCertificate),
     'the mail password': mailPassword,
     'the LDAP password': ldapPassword,
+    'the OpenID Connect client secret': oidcSecret,
     ...Object.fromEntries([...cephKeys].map(([user, key]) => [`the Ceph key of ${user}`, key])),
     ...Object.fromEntries([...backupSecrets, ...sanSecrets].map(([name, text]) => [`the file for ${name}`, text])),
   });

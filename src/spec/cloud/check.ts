@@ -56,10 +56,10 @@ export function parseCloudFile(text: string, path: string): ParsedCloudFile {
 /** `cluster`: undefined for a cloud that hastack did not deploy. Without `today`, no course has ended. */
 export function checkCloud(
   files: readonly CloudFile[],
-  cluster: (Pick<Cluster, 'networks' | 'ldap'> & Partial<Pick<Cluster, 'services'>>) | undefined,
+  cluster: (Pick<Cluster, 'networks' | 'ldap' | 'oidc'> & Partial<Pick<Cluster, 'services'>>) | undefined,
   today = ALWAYS,
 ): readonly Finding[] {
-  const { networks, ldap } = cluster ?? {};
+  const { networks, ldap, oidc } = cluster ?? {};
   const all = files.map(({ spec }): CloudSpec => spec);
   const physical = networks?.filter(({ zone }) => zone === 'edge').map(({ name }) => name);
   const misspelt = misspeltNames(all);
@@ -81,7 +81,7 @@ export function checkCloud(
     ...[...hits, ...studentMistakes(files)].map(({ file, path, message, remediation, impact, severity = 'critical' }) =>
       finding({ at: file.locate(path), message, remediation, severity, ...(impact === undefined ? {} : { impact }) }),
     ),
-    ...directoryMistakes(objects, ldap?.domain).map((each) => finding({ ...each, severity: 'critical' })),
+    ...directoryMistakes(objects, (ldap ?? oidc)?.domain).map((each) => finding({ ...each, severity: 'critical' })),
     ...desktopsWithoutPortal(objects, cluster?.services),
     ...exhaustedPools(mergedObjects(current)).map(finding),
   ];

@@ -18,7 +18,7 @@ export function directoryMistakes(objects: readonly WantedObject[], domain: stri
 function courseMistakes(objects: readonly WantedObject[], domain: string | undefined): readonly Mistake[] {
   return groupCoursesIn(objects).flatMap(({ name, prefix, at }, index, all) => {
     if (domain === undefined) {
-      const remediation = 'Configure services.keystone.ldap in the spec of the cluster, or list the students.';
+      const remediation = 'Configure services.keystone.ldap or oidc in the spec of the cluster, or list the students.';
       return [
         { at, message: `The course ${name} takes its students from a group, but there is no directory.`, remediation },
       ];

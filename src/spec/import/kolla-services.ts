@@ -16,10 +16,17 @@ import {
   octaviaEntry,
 } from './services.ts';
 
+const PROVIDERS = 'keystone_identity_providers';
+
 export function servicesOf(settings: Settings, hosts: readonly FoundHost[]): readonly Said[] {
   const core = settings.isOn('enable_openstack_core', true);
   const dvr = DVR_SWITCHES.filter((key) => settings.takeSwitch(key)).join(', ');
   if (!settings.has('neutron_plugin_agent')) settings.note('neutron_plugin_agent', NO_BACKEND);
+  if (settings.has(PROVIDERS))
+    settings.note(
+      PROVIDERS,
+      'write the OpenID Connect provider under services.keystone.oidc, and register its new redirect URIs; mappings and SAML do not carry over',
+    );
   return [
     ...mapping('keystone', entry('region', settings.take('openstack_region_name'), 'RegionOne')),
     ...mapping('nova', entry('virtType', settings.takeIf('nova_compute_virt_type', VIRT_TYPES), 'kvm')),
@@ -28,7 +35,7 @@ export function servicesOf(settings: Settings, hosts: readonly FoundHost[]): rea
       ...(dvr === '' ? [] : [{ value: 'dvr: true', from: dvr }]),
     ]),
     ...(settings.takeSwitch('enable_heat', core) ? [{ value: 'heat: true', from: 'enable_heat' }] : []),
-    ...TELEMETRY.flatMap((name) =>
+    ...[...TELEMETRY, 'barbican'].flatMap((name) =>
       settings.takeSwitch(`enable_${name}`) ? [{ value: `${name}: true`, from: `enable_${name}` }] : [],
     ),
     ...(settings.takeSwitch('enable_octavia') ? [octaviaOf(settings, hosts)] : []),

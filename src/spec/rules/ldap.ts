@@ -8,7 +8,7 @@ import { specRule } from './rule.ts';
 /** Keystone drops values that are not UTF-8. */
 const BINARY = new Set(['objectguid', 'objectsid']);
 /** Heat keeps the users of its stacks in one. */
-const OWN_DOMAINS = new Set(['default', 'heat']);
+export const OWN_DOMAINS = new Set(['default', 'heat']);
 const OWN_OPTIONS = /^domain_(?:specific_drivers_enabled|config_dir|configurations_from_database)$/;
 /** Seconds. The health check waits twice for a silent server, and has 25. */
 const TIMEOUT = { least: 1, most: 10 };

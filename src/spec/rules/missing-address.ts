@@ -27,6 +27,7 @@ const NEEDS: Readonly<Record<string, readonly NetworkUse[]>> = {
   valkey: ['internal'],
   gnocchi: ['internal'],
   aodh: ['internal'],
+  barbican: ['internal'],
 };
 
 /** Without a network of their own copies go where replication goes. */

@@ -37,7 +37,12 @@ function storeOptions({ cluster }: RuleInput): readonly Unread[] {
       fix: `Write store: ${store} (existing data does not move)`,
     };
   };
-  return [only('glance', 'server', 'nfs'), only('cinder', 'server', 'nfs'), only('cinder', 'volumeGroup', 'lvm')];
+  return [
+    only('glance', 'server', 'nfs'),
+    only('cinder', 'server', 'nfs'),
+    only('cinder', 'volumeGroup', 'lvm'),
+    { path: ['services', 'barbican', 'volumeType'], when: !('cinder' in services), because: 'there is no Cinder' },
+  ];
 }
 
 function databaseOptions({ cluster: { services } }: RuleInput): readonly Unread[] {

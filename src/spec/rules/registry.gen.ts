@@ -16,6 +16,7 @@ import domainSpelling from './domain-spelling.ts';
 import duplicateAddress from './duplicate-address.ts';
 import duplicateBmc from './duplicate-bmc.ts';
 import duplicateName from './duplicate-name.ts';
+import encryptedVolumes from './encrypted-volumes.ts';
 import existingCeph from './existing-ceph.ts';
 import floatingRange from './floating-range.ts';
 import gatewayOutsideNetwork from './gateway-outside-network.ts';
@@ -46,6 +47,7 @@ import noFencing from './no-fencing.ts';
 import noRecipients from './no-recipients.ts';
 import notDeployable from './not-deployable.ts';
 import octaviaProvider from './octavia-provider.ts';
+import oidc from './oidc.ts';
 import onTrial from './on-trial.ts';
 import optionWithoutEffect from './option-without-effect.ts';
 import overlappingNetworks from './overlapping-networks.ts';
@@ -98,6 +100,7 @@ export const SPEC_RULES = [
   duplicateAddress,
   duplicateBmc,
   duplicateName,
+  encryptedVolumes,
   existingCeph,
   floatingRange,
   gatewayOutsideNetwork,
@@ -128,6 +131,7 @@ export const SPEC_RULES = [
   noRecipients,
   notDeployable,
   octaviaProvider,
+  oidc,
   onTrial,
   optionWithoutEffect,
   overlappingNetworks,
@@ -181,6 +185,7 @@ export type SpecRuleFile =
   | 'duplicate-address'
   | 'duplicate-bmc'
   | 'duplicate-name'
+  | 'encrypted-volumes'
   | 'existing-ceph'
   | 'floating-range'
   | 'gateway-outside-network'
@@ -211,6 +216,7 @@ export type SpecRuleFile =
   | 'no-recipients'
   | 'not-deployable'
   | 'octavia-provider'
+  | 'oidc'
   | 'on-trial'
   | 'option-without-effect'
   | 'overlapping-networks'

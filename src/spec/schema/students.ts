@@ -34,7 +34,7 @@ export type Roster = z.output<typeof roster>;
 
 const group = z.strictObject({
   group: objectName
-    .describe('A group in the directory of `services.keystone.ldap`. Its members are the students.')
+    .describe('A group of `services.keystone.ldap` or `oidc`. Its members are the students.')
     .meta({ title: 'the name of a group', examples: ['algorithms-2027'] }),
 });
 

@@ -11,7 +11,7 @@ const UNSUPPORTED: readonly (readonly [path: RegExp, advice: string])[] = [
   [/^services\.keystone\.ldap\.groups\.nest\w*$/, 'Nested groups are not supported. Remove the key.'],
   [
     /(?:^|\.)(?:oidc|openid|saml|sso|federation)$/i,
-    'Single sign-on is not supported. Remove the key, and use services.keystone.ldap or declare users under cloud.',
+    'Single sign-on is configured under services.keystone.oidc; SAML is not supported. See docs/guide/single-sign-on.md.',
   ],
   [
     /(?:^|\.)(?:acme|lets[-_]?encrypt|certbot)$/i,

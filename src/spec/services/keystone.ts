@@ -3,6 +3,7 @@ import { ldap } from '../schema/ldap.ts';
 import * as value from '../schema/values.ts';
 import { service } from './service.ts';
 import { FEW_PROCESSORS, mode } from './shared.ts';
+import { oidc } from '../schema/oidc.ts';
 
 /** The account of probes and health checks. */
 export const PROBE_USER = 'hastack-probe';
@@ -16,6 +17,7 @@ export default service({
     mode,
     region: value.reference.optional().describe('Region name in the catalogue.'),
     ldap: ldap.optional(),
+    oidc: oidc.optional(),
   },
   profiles: [
     {

@@ -34,7 +34,18 @@ function overridable(): ReadonlySet<string> {
   const telemetry = { valkey: {}, gnocchi: {}, ceilometer: {}, aodh: {} };
   const octavia = { octavia: { ...controllers, amphora: true }, etcd: controllers };
   const chrony = { chrony: { adjustClock: false } };
-  for (const options of [chrony, otherwise, pacemaker, pair, monitored, swift, radosgw, telemetry, octavia]) {
+  for (const options of [
+    chrony,
+    otherwise,
+    pacemaker,
+    pair,
+    monitored,
+    swift,
+    radosgw,
+    telemetry,
+    octavia,
+    { barbican: {} },
+  ]) {
     const cluster = cloudCluster({ overrides: { all, hosts: {} }, services: { ...services, ...options } });
     const deployed = clusterComponents(cluster, COMPONENTS);
     desiredState(cluster, deployed, fakeIdentity(cluster, deployed));

@@ -155,7 +155,7 @@ it.each([
 });
 
 it.each([
-  ['single sign-on', GOOD.replace('mode: active-active', 'oidc: {}'), /sign-on is not supported/],
+  ['SAML', GOOD.replace('mode: active-active', 'saml: {}'), /SAML is not supported/],
   ['LDAP in the wrong place', `${GOOD}ldap: {}`, /services\.keystone/],
   ['a domain file', GOOD.replace('keystone.conf', 'keystone.campus.conf'), /under services\.keystone\.ldap/],
   ['ACME', `${GOOD}tls: { public: { acme: true } }`, /ACME.* tls: { acme:/],

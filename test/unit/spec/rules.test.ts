@@ -30,6 +30,7 @@ describe('rules over a spec', () => {
       'backups',
       'logs',
       'capacity',
+      'university',
     ].map((room) => readFileSync(new URL(`rules-${room}.test.ts`, import.meta.url), 'utf8'));
     const tried = new Set(Array.from(texts.join('').matchAll(/rule: '([^']+)'/g), ([, rule]) => `spec.${rule ?? ''}`));
     expect(SPEC_RULES.map(({ id }) => id).filter((id) => !tried.has(id))).toEqual([]);

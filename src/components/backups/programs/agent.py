@@ -121,6 +121,11 @@ def write(host: HostSettings, request: Json) -> None:
     disks.write(place(host, request), sys.stdin.buffer, request["is_difference"])
 
 
+def rekey(host: HostSettings, request: Json) -> None:
+    disks.change_passphrase(disks.place_of_volume(host, request), **json.load(sys.stdin))
+    answer(True)
+
+
 def life(host: HostSettings, request: Json) -> None:
     """Only an operating system gives these signs. Firmware can send DHCP requests and answer pings."""
     if Guest(host, request["instance"]).has_agent():
@@ -148,6 +153,7 @@ VERBS: dict[str, Callable[[HostSettings, Json], object]] = {
     "hold": hold, "export-job": export_job, "export": export, "write": write, "life": life, "part": part,
     "disks": lambda host, request: answer(Guest(host, request["instance"]).disks()),
     "stage": lambda host, request: answer(stage_variables(Guest(host, request["instance"]), sys.stdin.read())),
+    "rekey": rekey,
     "find": lambda host, request: answer(bool(place(host, request))),
     "room": lambda host, request: answer(room_for(host, place(host, request).path)),
 }

@@ -34,18 +34,22 @@ class Cloud:
         self.settings = settings
         self.session = session.Session(auth, verify=settings.ca, timeout=90)
 
-    def call(self, method: str, service: str, path: str, body: Json | bytes | None = None) -> Any:
-        """Only GET is repeated: a second POST could create an object twice."""
+    def call(self, method: str, service: str, path: str, body: Json | bytes | None = None, raw: bool = False) -> Any:
+        """Only GET is repeated: a second POST could create an object twice. `raw`: the answer is bytes."""
         from keystoneauth1.exceptions import ClientException
 
         headers = {"OpenStack-API-Version": VERSIONS[service]} if service in VERSIONS else {}
         if isinstance(body, bytes):
             headers["Content-Type"] = "application/octet-stream"
+        if raw:
+            headers["Accept"] = "application/octet-stream"
         content: Json = {"data": body} if isinstance(body, bytes) else {"json": body}
         for left in reversed(range(4 if method == "GET" else 1)):
             try:
                 response = self.session.request(self.settings.endpoints[service] + path, method, headers=headers,
                                                 raise_exc=False, **content)
+                if response.ok and raw:
+                    return response.content
                 if response.ok:
                     return response.json() if response.content else None
                 status, reason = response.status_code, reason_of(response)
@@ -125,7 +129,7 @@ def has_more(page: Json, key: str) -> bool:
 def reason_of(response: Any) -> str:
     try:
         said = response.json()
-        return str(said.get("message") or next(iter(said.values()))["message"])
+        return str(said.get("message") or said.get("description") or next(iter(said.values()))["message"])
     except (ValueError, KeyError, TypeError, AttributeError, StopIteration):
         return f"HTTP {response.status_code}"
 

@@ -3,6 +3,7 @@
 Manual: qemu-nbd(8), libnbd-python(3), https://docs.ceph.com/en/reef/dev/rbd-diff/
 """
 import json
+import os
 import struct
 from collections.abc import Iterator
 from pathlib import Path
@@ -90,6 +91,20 @@ def write(place: Place, stream: IO[bytes], is_difference: bool) -> None:
         disk.shutdown()
     except nbd.Error as error:
         raise Failure(f"{place.path.split(':id=')[0]} could not be written: {error.string}") from None
+
+
+def change_passphrase(place: Place, old: str, new: str) -> None:
+    """In the LUKS header of an RBD image. Erasing the old slot with the new passphrase proves that it works."""
+    handles = {name: os.memfd_create(name) for name in ("old", "new")}
+    os.write(handles["old"], old.encode())
+    os.write(handles["new"], new.encode())
+    objects = [f"--object=secret,id={name},file=/proc/self/fd/{handle}" for name, handle in handles.items()]
+    # A passphrase has 256 random bits, so a slow key derivation adds nothing.
+    changes = {"old": "state=active,new-secret=new,iter-time=10", "new": "state=inactive,old-secret=old"}
+    for opener, change in changes.items():
+        run("qemu-img", "amend", *objects, "-o", change, "--image-opts",
+            f"driver=luks,key-secret={opener},file.driver=rbd,file.filename={place.path}",
+            keep=tuple(handles.values()))
 
 
 def zero_device(disk: Any, offset: int, length: int) -> None:

@@ -7,8 +7,9 @@ import uuid
 import glance
 from catalog import Catalog
 from cloud import Cloud
+from keys import IMAGE_KEY, store_key
 from records import Records
-from restore import RESTORED_FROM
+from restore import RESTORED_FROM, workplace
 from settings import Failure, Json, log
 
 RECORD = "restoring-image"
@@ -35,6 +36,10 @@ def restore_image(admin: Cloud, records: Records, catalog: Catalog, manifest: Js
     fields = {key: value for key, value in old.items() if key != "status" and not key.startswith(LEFT_OUT)}
     fields |= {"id": new, "name": name, "owner": project, "visibility": "private", "protected": False,
                "tags": [tag for tag in old["tags"] if not tag.startswith("hastack")], RESTORED_FROM: manifest["backup"]}
+    if "key" in manifest:
+        with workplace(admin, records, "restore", project) as place:
+            fields |= {IMAGE_KEY: store_key(place.tenant, manifest["key"]),
+                       "cinder_encryption_key_deletion_policy": "on_image_deletion"}
     log(f"restoring the image {manifest['name'] or manifest['id']} as {name}, {disk['bytes'] / 1e6:.1f} MB")
     records.update(RECORD, id=new, backup=manifest["backup"], disk=disk, status=old["status"])
     try:

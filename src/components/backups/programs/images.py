@@ -8,8 +8,11 @@ import glance
 from catalog import FORMAT, Catalog, Entry, new_id, tags
 from cloud import Cloud
 from inventory import matches
+from keys import IMAGE_KEY, read_key
+from records import Records
+from restore import workplace
 from retention import IMAGE_RENEWAL
-from settings import Json, log
+from settings import Failure, Json, log
 from surroundings import digest
 
 # Set by Glance, or of no use to a new image.
@@ -50,6 +53,8 @@ class Images:
         disk = self.catalog.manifest(last)["disks"][0] if last else self.read(image, f"{backup}.0")
         manifest = {"format": FORMAT, "backup": backup, "kind": "image", "id": image["id"], "name": name,
                     "project": project, "image": described, "disks": [disk]}
+        if IMAGE_KEY in image and "key-manager" in self.cloud.settings.endpoints:
+            manifest["key"] = self.key_of(image)
         pairs = [("backup", backup), ("subject", image["id"]), ("name", name), ("project", project["id"]),
                  ("project-name", project["name"]), ("uses", disk["layers"][0]), ("data", data), ("state", state)]
         with tempfile.NamedTemporaryFile("w") as file:
@@ -59,6 +64,15 @@ class Images:
         self.current[image["id"]] = backup
         if not last:
             log(f"backed up the image {project['name']}/{name or image['id']}: {image['size'] / 1e6:.1f} MB")
+
+    def key_of(self, image: Json) -> str:
+        """Read as a member of its project: the owner can set the property to the id of anybody's secret."""
+        records = Records(self.cloud.settings)
+        # Both would use one role assignment, and the first to end would remove it.
+        if records.get("pending/restore").get("project") == image["owner"]:
+            raise Failure("its key cannot be read during a restore into its project")
+        with workplace(self.cloud, records, "backup", image["owner"]) as place:
+            return read_key(place.tenant, image[IMAGE_KEY])
 
     def reusable(self, image: str, data: str) -> Entry | None:
         """`restic repair snapshots` cuts damaged parts out of a layer, and notes the original."""

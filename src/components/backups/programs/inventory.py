@@ -5,6 +5,7 @@ from urllib.parse import quote
 
 from agents import Agents
 from cloud import STORES, Cloud, stored
+from keys import read_key
 from settings import Failure, Json
 
 # Also the metadata with which an instance is excused from proofs.
@@ -43,7 +44,8 @@ def take_inventory(cloud: Cloud, patterns: list[str]) -> Inventory:
                 and each["id"] != cloud.me()[1] and each["name"] != PROOF_PROJECT}
     every_volume = {each["id"]: each for each in cloud.all("volumev3", "/volumes/detail", all_tenants=1)}
     servers = [each for each in cloud.all("compute", "/servers/detail", all_tenants=1) if each["tenant_id"] in projects]
-    gaps = [unfinished(cloud, each) or instance_gap(each, every_volume) or error_gap(cloud, each) for each in servers]
+    gaps = [unfinished(cloud, each) or instance_gap(each, every_volume) or encryption_gap(cloud, each, every_volume)
+            or error_gap(cloud, each) for each in servers]
     subjects = [Subject("instance", each["id"], each["name"], projects[each["tenant_id"]], gap,
                         provable=not gap and not declines(each, PROOF_PROJECT))
                 for each, gap in zip(servers, gaps)]
@@ -91,13 +93,26 @@ def instance_gap(server: Json, volumes: dict[str, Json]) -> str:
         return "it has never started"
     if server["image"] and server["image"].get("properties", {}).get("disk_format") == "iso":
         return "it boots from an ISO image"
-    if any(volumes[each]["encrypted"] for each in attached(server) if each in volumes):
-        return "it has an encrypted volume"
     # It could be read while its guest runs, but not restored.
     if any("@san-" in (volumes[each].get("os-vol-host-attr:host") or "") for each in attached(server)
            if each in volumes):
         return "it has a volume on a SAN"
     return ""
+
+
+def encryption_gap(cloud: Cloud, server: Json, volumes: dict[str, Json]) -> str:
+    """Only Ceph's snapshots give an encrypted volume as it is stored. A libvirt job would decrypt it."""
+    own = [volumes[each] for each in attached(server) if each in volumes]
+    if not any(each["encrypted"] for each in own):
+        return ""
+    if (server["image"] and not cloud.settings.host.disk_pools
+            or any(stored(each, cloud.settings)["store"] != "rbd" for each in own)):
+        return "it has an encrypted volume, and a disk outside Ceph"
+    return key_gap(cloud)
+
+
+def key_gap(cloud: Cloud) -> str:
+    return "" if "key-manager" in cloud.settings.endpoints else "it is encrypted with a key outside Barbican"
 
 
 def error_gap(cloud: Cloud, server: Json) -> str:
@@ -118,8 +133,8 @@ def error_gap(cloud: Cloud, server: Json) -> str:
 
 def volume_gap(cloud: Cloud, volume: Json) -> str:
     store = stored(volume, cloud.settings)["store"]
-    if volume["encrypted"]:
-        return "it is encrypted"
+    if volume["encrypted"] and (gap := key_gap(cloud) if store == "rbd" else "it is encrypted, and outside Ceph"):
+        return gap
     if volume["status"].startswith("error"):
         return f"its status is {volume['status']}"
     if store and store not in STORES:
@@ -129,9 +144,10 @@ def volume_gap(cloud: Cloud, volume: Json) -> str:
     return ""
 
 
-def describe_volume(volume: Json) -> Json:
+def describe_volume(cloud: Cloud, volume: Json) -> Json:
     return {**{key: volume[key] for key in ("id", "name", "description", "size", "volume_type", "metadata")},
-            "bootable": volume["bootable"] == "true", "properties": hardware(volume.get("volume_image_metadata", {}))}
+            "bootable": volume["bootable"] == "true", "properties": hardware(volume.get("volume_image_metadata", {})),
+            **({"key": read_key(cloud, volume["encryption_key_id"])} if volume["encrypted"] else {})}
 
 
 def describe_server(cloud: Cloud, server: Json) -> Json:

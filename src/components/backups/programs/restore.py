@@ -3,6 +3,7 @@
 The service user is a member of the project meanwhile. What it creates bears a mark, which is recorded first, so the
 next run can remove what a killed one has left. Nothing without that mark is ever written to or deleted.
 """
+import json
 import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -13,6 +14,7 @@ from catalog import Catalog
 from cloud import STORES, Cloud, Refused, stored
 from disks import GIB
 from inventory import UNFINISHED
+from keys import encrypted_type, read_key
 from records import Records
 from settings import Failure, Json, log, until
 from surroundings import blank_image, flavor_for, groups_for
@@ -168,10 +170,15 @@ class Restorer:
         if "volumev3" not in self.admin.settings.endpoints:
             raise Failure("the backup has a volume, and this cloud has no Cinder")
         old = disk["volume"]
-        types = [each["name"] for each in self.tenant.call("GET", "volumev3", "/types")["volume_types"]]
+        types = self.tenant.call("GET", "volumev3", "/types")["volume_types"]
+        if "key" in old:
+            # Cinder adds the LUKS header to the size.
+            size, kind = disk["bytes"] // GIB, encrypted_type(self.admin, types, old["volume_type"])
+        else:
+            size = -(-disk["bytes"] // GIB)
+            kind = old["volume_type"] if any(each["name"] == old["volume_type"] for each in types) else None
         volume = self.tenant.create("volumev3", "/volumes", {
-            "name": name[:255], "description": old["description"], "size": -(-disk["bytes"] // GIB),
-            "volume_type": old["volume_type"] if old["volume_type"] in types else None,
+            "name": name[:255], "description": old["description"], "size": size, "volume_type": kind,
             "metadata": {**own(old["metadata"], ("readonly", "attached_mode")), **self.metadata}})["id"]
         path = f"/volumes/{volume}"
         until("the new volume is not ready", BUILD_SECONDS,
@@ -179,7 +186,8 @@ class Restorer:
         made = self.admin.show("volumev3", path)
         if made["status"] != "available":
             raise Failure("Cinder could not create a volume; see `openstack volume message list`")
-        if made["encrypted"] or stored(made, self.admin.settings)["store"] not in STORES:
+        stores = ("rbd",) if "key" in old else STORES
+        if made["encrypted"] != ("key" in old) or stored(made, self.admin.settings)["store"] not in stores:
             raise Failure(f"hastack cannot write to volumes of the type {made['volume_type']}")
         if old["bootable"]:
             self.tenant.act("volumev3", path, "os-set_bootable", {"bootable": True})
@@ -214,8 +222,13 @@ class Restorer:
         return str(self.tenant.create("compute", "/servers", {**fields, "key_name": self.place.key_name})["id"])
 
     def fill_volume(self, disk: Json, volume: str) -> None:
-        place = stored(self.admin.show("volumev3", f"/volumes/{volume}"), self.admin.settings)
-        self.fill(disk, self.agents.host_of_volume(place), place)
+        made = self.admin.show("volumev3", f"/volumes/{volume}")
+        place = stored(made, self.admin.settings)
+        host = self.agents.host_of_volume(place)
+        self.fill(disk, host, place)
+        if "key" in disk["volume"]:
+            keys = {"old": disk["volume"]["key"], "new": read_key(self.admin, made["encryption_key_id"])}
+            self.agents.give(host, "rekey", place, json.dumps(keys))
 
     def fill(self, disk: Json, host: str, request: Json) -> None:
         name = disk["volume"] and (disk["volume"]["name"] or disk["volume"]["id"]) or disk["role"]

@@ -60,11 +60,14 @@ class Taker:
             raise Failure(f"it is {server['OS-EXT-STS:task_state'] or server['status']}")
         volumes = {each: self.cloud.show("volumev3", f"/volumes/{each}") for each in attached(server)}
         described, host = describe_server(self.cloud, server), server["OS-EXT-SRV-ATTR:host"]
+        records = {each: describe_volume(self.cloud, volume) for each, volume in volumes.items()}
         unchanged = self.comparer("compute", f"/servers/{uuid}", state_of_server, server)
         with self.agents.holding(host, {"instance": uuid, "backup": self.id}) as (held, is_held):
             unchanged()
             if {disk["volume"] for disk in held["disks"]} - {None} != set(volumes):
                 raise Failure("Nova and libvirt disagree about its volumes")
+            if held["method"] != "ceph" and any(each["encrypted"] for each in volumes.values()):
+                raise Failure("it has an encrypted volume, and a disk outside Ceph")
 
             def watch() -> None:
                 is_held()
@@ -82,8 +85,8 @@ class Taker:
                 return self.save_layer([disk["layer"]], disk["bytes"], command, watch)
 
             disks = [{**{name: disk[name] for name in ("role", "target", "bus", "device")}, **save(disk),
-                      "volume": disk["volume"] and {**describe_volume(volumes[disk["volume"]]),
-                                                    **attached(server)[disk["volume"]]}} for disk in held["disks"]]
+                      "volume": disk["volume"] and {**records[disk["volume"]], **attached(server)[disk["volume"]]}}
+                     for disk in held["disks"]]
             if held["method"] != "ceph" and not all(disk["open_as"] for disk in held["disks"]):
                 unchanged()
         # A suspended guest has not unmounted anything.
@@ -96,6 +99,7 @@ class Taker:
         layer, place = f"{self.id}.0", stored(volume, self.cloud.settings)
         if volume["status"] not in (*DETACHED, *(["in-use"] if place["store"] == "rbd" else [])):
             raise Failure(f"it is {volume['status']}")
+        record = describe_volume(self.cloud, volume)
         if place["store"] == "rbd":
             image = f"{place['pool']}/{place['stored_as']}"
             self.ceph.snapshot({image: layer})
@@ -110,7 +114,7 @@ class Taker:
             saved = self.from_cinder(volume, layer, watch)
             unchanged()
         return {"consistency": "stopped" if volume["status"] in DETACHED else "crash",
-                "disks": [{"role": "volume", "volume": describe_volume(volume), **saved}]}
+                "disks": [{"role": "volume", "volume": record, **saved}]}
 
     def comparer(self, service: str, path: str, state: Callable[[Json], object], before: Json) -> Watch:
         """The backup gives way to whatever the owner does."""

@@ -17,14 +17,8 @@ export const volumeStep: VerifyStep = {
   after: ['account'],
   deadlineSeconds: 180,
   act: async (bench, signal) => {
-    const { volume } = await need(bench, 'user').request<{ readonly volume: { readonly id: string } }>('volume', {
-      method: 'POST',
-      path: '/volumes',
-      body: { volume: { name: bench.name('volume'), size: 1 } },
-      signal,
-    });
-    await volumeIs(bench, { id: volume.id, status: 'available' }, signal);
-    bench.made.volume = { id: volume.id, disk: '', checksum: '' };
+    const { id } = await createVolume(bench, { name: bench.name('volume') }, signal);
+    bench.made.volume = { id, disk: '', checksum: '' };
     return '1 GiB';
   },
 };
@@ -36,31 +30,23 @@ export const attachStep: VerifyStep = {
   deadlineSeconds: 240,
   act: async (bench, signal) => {
     const { id } = need(bench, 'volume');
-    const before = words(await onInstance(bench, { index: 0, text: DISKS }, signal));
-    await need(bench, 'user').request('compute', {
-      method: 'POST',
-      path: `/servers/${instance(bench, 0).id}/os-volume_attachments`,
-      version: COMPUTE_VERSION,
-      body: { volumeAttachment: { volumeId: id } },
-      signal,
-    });
-    await volumeIs(bench, { id, status: 'in-use' }, signal);
-    const disk = await awaitState(bench, {
-      what: 'the volume to appear in the instance',
-      seconds: DISK_SECONDS,
-      signal,
-      look: async () =>
-        words(await onInstance(bench, { index: 0, text: DISKS }, signal)).find((name) => !before.includes(name)),
-      until: (name) => name !== undefined || 'there is no new disk',
-    });
-    const checksum = await onInstance(
-      bench,
-      { index: 0, text: writeScript(disk ?? ''), seconds: DISK_SECONDS },
-      signal,
-    );
-    const readBack = await readVolume(bench, disk ?? '', signal);
-    if (readBack !== checksum.trim()) throw new Error(`what was read from ${disk} is not what was written`);
-    bench.made.volume = { id, disk: disk ?? '', checksum: readBack };
+    const { disk, checksum } = await attachAndWrite(bench, id, signal);
+    bench.made.volume = { id, disk, checksum };
+    return `1 MiB written to ${disk} and read back`;
+  },
+};
+
+/** It stays attached, so that the migration and the resize need its key on the other host. */
+export const encryptedVolumeStep: VerifyStep = {
+  name: 'encrypted-volume',
+  services: ['barbican', 'cinder', 'nova'],
+  after: ['volume-attached'],
+  deadlineSeconds: 420,
+  act: async (bench, signal) => {
+    const fields = { name: bench.name('encrypted'), volume_type: bench.settings.encryptedType };
+    const { id, encrypted } = await createVolume(bench, fields, signal);
+    if (!encrypted) throw new Error(`Cinder does not encrypt volumes of the type ${fields.volume_type}`);
+    const { disk } = await attachAndWrite(bench, id, signal);
     return `1 MiB written to ${disk} and read back`;
   },
 };
@@ -88,6 +74,50 @@ export const detachStep: VerifyStep = {
 export async function readVolume(bench: Bench, disk: string, signal: AbortSignal): Promise<string> {
   const text = sh`echo 3 > /proc/sys/vm/drop_caches; dd if=/dev/${disk} bs=65536 count=16 2>/dev/null | sha256sum`;
   return (await onInstance(bench, { index: 0, text, seconds: DISK_SECONDS }, signal)).trim();
+}
+
+interface NewVolume {
+  readonly id: string;
+  readonly encrypted: boolean;
+}
+
+async function createVolume(bench: Bench, fields: object, signal: AbortSignal): Promise<NewVolume> {
+  const { volume } = await need(bench, 'user').request<{ readonly volume: NewVolume }>('volume', {
+    method: 'POST',
+    path: '/volumes',
+    body: { volume: { ...fields, size: 1 } },
+    signal,
+  });
+  await volumeIs(bench, { id: volume.id, status: 'available' }, signal);
+  return volume;
+}
+
+async function attachAndWrite(
+  bench: Bench,
+  id: string,
+  signal: AbortSignal,
+): Promise<{ disk: string; checksum: string }> {
+  const before = words(await onInstance(bench, { index: 0, text: DISKS }, signal));
+  await need(bench, 'user').request('compute', {
+    method: 'POST',
+    path: `/servers/${instance(bench, 0).id}/os-volume_attachments`,
+    version: COMPUTE_VERSION,
+    body: { volumeAttachment: { volumeId: id } },
+    signal,
+  });
+  await volumeIs(bench, { id, status: 'in-use' }, signal);
+  const disk = await awaitState(bench, {
+    what: 'the volume to appear in the instance',
+    seconds: DISK_SECONDS,
+    signal,
+    look: async () =>
+      words(await onInstance(bench, { index: 0, text: DISKS }, signal)).find((name) => !before.includes(name)),
+    until: (name) => name !== undefined || 'there is no new disk',
+  });
+  const checksum = await onInstance(bench, { index: 0, text: writeScript(disk ?? ''), seconds: DISK_SECONDS }, signal);
+  const readBack = await readVolume(bench, disk ?? '', signal);
+  if (readBack !== checksum.trim()) throw new Error(`what was read from ${disk} is not what was written`);
+  return { disk: disk ?? '', checksum: readBack };
 }
 
 function writeScript(disk: string): string {

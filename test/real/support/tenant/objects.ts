@@ -35,6 +35,7 @@ export interface TenantObject {
 const IMAGE = { kind: 'image', status: 'active', fields: ['name', 'status', 'visibility', 'owner', 'size'] };
 const VOLUME = { kind: 'volume', services: ['cinder'], fields: ['name', 'status', 'size', 'bootable'] };
 const SERVER = { kind: 'server', status: 'ACTIVE', fields: ['name', 'status', 'key_name', 'volumes_attached'] };
+const ENCRYPTION = ['cinder', 'barbican'];
 const BOOT = `server create --flavor ${RESIDENT} --key-name key`;
 
 export const OBJECTS: readonly TenantObject[] = [
@@ -139,6 +140,23 @@ export const OBJECTS: readonly TenantObject[] = [
     create: `${BOOT} --port from-volume --volume root --block-device-mapping vdb=data from-volume`,
   },
   {
+    ...VOLUME,
+    name: 'sealed',
+    services: ENCRYPTION,
+    after: ['private-image'],
+    create: 'volume create --size 1 --type encrypted --image private-image sealed',
+    status: 'available',
+    fields: [...VOLUME.fields, 'encrypted'],
+  },
+  ...portAndFloatingIp('from-sealed', ENCRYPTION),
+  {
+    ...SERVER,
+    name: 'from-sealed',
+    services: ENCRYPTION,
+    after: ['sealed'],
+    create: `${BOOT} --port from-sealed --volume sealed from-sealed`,
+  },
+  {
     name: 'volume-snapshot',
     kind: 'volume snapshot',
     services: ['cinder'],
@@ -176,6 +194,7 @@ export const OBJECTS: readonly TenantObject[] = [
 export const WRITTEN_DISKS: Readonly<Record<string, readonly string[]>> = {
   'from-image': ['/dev/vda'],
   'from-volume': ['/dev/vda', '/dev/vdb'],
+  'from-sealed': ['/dev/vda'],
 };
 
 function portAndFloatingIp(server: string, services: readonly string[]): readonly TenantObject[] {
