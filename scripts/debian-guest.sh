@@ -58,6 +58,15 @@ grub_image() {
   chroot "$root" grub-mkimage --prefix '(,msdos2)/boot/grub' --format "$@" part_msdos ext2 normal linux
 }
 
+# For Secure Boot, if the recipe has installed them. The signed GRUB reads its configuration from EFI/debian.
+signed_loaders() {
+  [ -e "$root"/usr/lib/shim/shimx64.efi.signed ] || return 0
+  printf 'search --label --set root root\nconfigfile /boot/grub/grub.cfg\n' >"$root"/tmp/grub.cfg
+  chroot "$root" sh -ec 'cd /tmp; mmd -i esp ::EFI/debian; mcopy -i esp grub.cfg ::EFI/debian/; rm grub.cfg
+    mcopy -o -i esp /usr/lib/shim/shimx64.efi.signed ::EFI/BOOT/BOOTX64.EFI
+    mcopy -i esp /usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed ::EFI/BOOT/grubx64.efi'
+}
+
 # An MBR disk: GRUB for BIOS after the first sector, the EFI system partition at 1 MiB, the root file system at 9 MiB.
 write_disk() {
   disk=$build/disk.raw
@@ -66,6 +75,7 @@ write_disk() {
   chroot "$root" sh -ec 'cd /tmp; mformat -C -i esp -T 16384 -h 2 -s 32 ::
     mmd -i esp ::EFI ::EFI/BOOT; mcopy -i esp BOOTX64.EFI ::EFI/BOOT/
     printf "2048,16384,ef\n18432,,83,*\n" | sfdisk --quiet --no-reread --no-tell-kernel disk.raw'
+  signed_loaders
   mv "$root"/tmp/disk.raw "$root"/tmp/esp "$root"/tmp/BOOTX64.EFI "$build"/
   grub_image i386-pc biosdisk >"$build"/core.img
   dd if="$root"/usr/lib/grub/i386-pc/boot.img of="$disk" bs=440 count=1 conv=notrunc status=none

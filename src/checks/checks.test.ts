@@ -54,6 +54,7 @@ function factsOf(cluster: Cluster, name: string, changes: Changes = {}): HostFac
       controllers: 0,
       ...changes.hardware,
     }),
+    pci: known({ firmwareHasIommu: true, devices: [] }),
     hypervisor: known({ cpu: { vendor: 'GenuineIntel', flags: [] }, virtType: undefined, guestsMiB: 0 }),
     disk: known({ path: '/var/lib', mountPoint: '/', freeMiB: 100_000, freeInodes: 90, ...changes.disk }),
     interfaces: known(lists(links, changes.interfaces)),

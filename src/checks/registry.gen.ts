@@ -20,6 +20,7 @@ import nameResolution from './name-resolution.ts';
 import networkInterface from './network-interface.ts';
 import networkPath from './network-path.ts';
 import packageSource from './package-source.ts';
+import pciDevices from './pci-devices.ts';
 import portTaken from './port-taken.ts';
 import powerSaving from './power-saving.ts';
 import reachable from './reachable.ts';
@@ -52,6 +53,7 @@ export const CHECKS = [
   networkInterface,
   networkPath,
   packageSource,
+  pciDevices,
   portTaken,
   powerSaving,
   reachable,
@@ -85,6 +87,7 @@ export type CheckId =
   | 'network-interface'
   | 'network-path'
   | 'package-source'
+  | 'pci-devices'
   | 'port-taken'
   | 'power-saving'
   | 'reachable'

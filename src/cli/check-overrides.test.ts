@@ -165,3 +165,13 @@ it('the PCI aliases of a flavor must be defined', async () => {
   const spec = `${CLOUD}config: { nova.conf: { pci: { alias: ['{"name": "t4"}'] } } }\n`;
   expect(await check(line, spec)).toEqual([expect.stringMatching(/^warning .* alias a100,/)]);
 });
+
+it.each([
+  ['flavors: { gpu: { vcpus: 1, ram: 1G, devices: { a100: 1 } } }', '', /^critical at 1: .* alias a100,/],
+  ['images: { pc: { known: debian-13, tpm: true } }', '', /^critical at true: .* needs Barbican/],
+  ['images: { pc: { known: debian-13, tpm: true, firmware: bios } }', 'barbican: true', /^critical .* needs UEFI/],
+  ['images: { pc: { known: debian-13, tpm: true } }', 'barbican: true', /^info .* cannot live-migrate, evacuate/],
+])('says what %s means with services { %s }', async (cloud, service, says) => {
+  const spec = CLOUD.replace(/^services:\n/m, `services:\n  ${service}\n`);
+  expect(await check(`cloud: { ${cloud} }`, spec)).toEqual([expect.stringMatching(says)]);
+});

@@ -150,13 +150,13 @@ const DOES: Readonly<Record<HostWork, string>> = {
 
 async function planText(plan: readonly HostPlan[], work: HostWork): Promise<string> {
   const { columnName } = await import('../render/simulation-words.ts');
-  const lines = plan.map(({ host, instances, refusal, lost }) => {
+  const lines = plan.map(({ host, instances, refusal, pinned, lost }) => {
     const moved =
       instances.length === 0
         ? ''
-        : `${plural(instances.length, 'instance')} ${refusal === null ? 'move away' : 'are shut down unless they can be migrated'}, then `;
+        : `${plural(instances.length, 'instance')} ${refusal === null && pinned.length === 0 ? 'move away' : 'are shut down unless they can be migrated'}, then `;
     const cost = lost.length === 0 ? '' : `\n! unavailable while ${host} is off: ${lost.map(columnName).join(', ')}`;
-    return `${host}: ${moved}it ${DOES[work]}${cost}`;
+    return `${host}: ${moved}it ${DOES[work]}${pinned.map((reason) => `\n! ${reason}`).join('')}${cost}`;
   });
   return `${lines.join('\n')}\n`;
 }

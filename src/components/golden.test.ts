@@ -61,7 +61,7 @@ const AMPHORA = cloudCluster({
 });
 
 const UNIVERSITY = cloudCluster({
-  services: { ...cloudCluster().services, barbican: {} },
+  services: { ...cloudCluster().services, barbican: {}, keystone: { hosts: ['ctl1'] } },
   oidc: {
     domain: 'campus',
     label: 'Campus login',

@@ -80,6 +80,7 @@ import swift from './swift/component.ts';
 import swiftDisks from './swift-disks.ts';
 import swiftRings from './swift-rings.ts';
 import swiftStorage from './swift-storage.ts';
+import swtpm from './swtpm/component.ts';
 import tokenCheck from './token-check.ts';
 import tuned from './tuned.ts';
 import usage from './usage/component.ts';
@@ -167,6 +168,7 @@ export const COMPONENTS = [
   swiftDisks,
   swiftRings,
   swiftStorage,
+  swtpm,
   tokenCheck,
   tuned,
   usage,
@@ -255,6 +257,7 @@ export type ComponentId =
   | 'swift-disks'
   | 'swift-rings'
   | 'swift-storage'
+  | 'swtpm'
   | 'token-check'
   | 'tuned'
   | 'usage'

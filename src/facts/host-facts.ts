@@ -15,11 +15,13 @@ import { system } from './system.ts';
 import { vipNeighbours } from './vip-neighbours.ts';
 import { vrrp } from './vrrp.ts';
 import { wayIn } from './way-in.ts';
+import { pci } from './pci.ts';
 
 export const LOCAL = {
   system,
   hardware,
   hypervisor,
+  pci,
   disk,
   interfaces,
   listeners,

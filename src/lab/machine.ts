@@ -10,6 +10,7 @@ import { consoleLink } from './kernel-twin.ts';
 import { socketName, tellQemu } from './machine-monitor.ts';
 import { digest, pinnedMac } from './names.ts';
 import type { Nic } from './topology.ts';
+import { pciCardsOn } from '../model/pci.ts';
 
 /** Files in a machine's directory. With the first, it boots by UEFI; the second is in its DVD drive. */
 export const UEFI_VARIABLES = 'uefi-variables.fd';
@@ -30,7 +31,8 @@ export async function machineProgram(
   const has = (file: string): boolean => existsSync(join(twin.paths.root, file));
   const { name } = twin.host;
   const options = [
-    ['-name', name, '-machine', 'pc', '-m', String(memoryMiB), '-sandbox', 'on'],
+    ['-name', name, '-m', String(memoryMiB), '-sandbox', 'on'],
+    pciCardsOn(lab.cluster, name).length > 0 ? WITH_CARD : ['-machine', 'pc'],
     ['-nodefaults', '-display', 'none', '-device', 'VGA', '-serial', 'chardev:serial'],
     [
       '-chardev',
@@ -68,6 +70,15 @@ export async function setCarriers(lab: Lab, host: string, up: ReadonlyMap<string
   return tellQemu(lab, host, commands);
 }
 
+/** The IOMMU must precede all PCI devices. With KVM, interrupt remapping needs the split irqchip. */
+const WITH_CARD = [
+  '-machine',
+  'q35,kernel-irqchip=split',
+  '-device',
+  'intel-iommu,intremap=on,caching-mode=on',
+  '-device',
+  'edu',
+];
 const UEFI = [
   '-drive',
   'if=pflash,format=raw,readonly=on,file=/usr/share/OVMF/OVMF_CODE_4M.fd',

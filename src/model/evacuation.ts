@@ -12,6 +12,8 @@ export const EVACUATION_OUTCOMES = [
   'evacuation-blocked',
   'lvm-volume',
   'not-evacuable',
+  'tpm',
+  'pci-device',
   'opted-out',
   'rebuilt',
   'reboots',

@@ -139,6 +139,8 @@ export interface Desktop extends DesktopRef {
   readonly processors: number;
   readonly memoryMiB: number;
   readonly stopAfterSeconds?: number;
+  /** Nova cannot rebuild it, so there is no Reset. */
+  readonly hasTpm?: true;
   /** Users who have its screen open, on any portal. */
   readonly viewers: readonly string[];
 }

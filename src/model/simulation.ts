@@ -3,6 +3,7 @@
 import type { Capability } from './capability.ts';
 import type { EvacuationOutcome } from './evacuation.ts';
 import type { Seconds } from './seconds.ts';
+import type { Pin } from './pinned.ts';
 
 export type CapabilityState = 'unaffected' | 'interrupted' | 'down';
 
@@ -87,7 +88,7 @@ export interface CapacityAfter {
 }
 
 /** `image` also covers instances that boot from a volume and have an ephemeral disk. */
-export type InstanceKind = 'image' | 'volume' | 'opted-out';
+export type InstanceKind = 'image' | 'volume' | 'opted-out' | Pin;
 
 export interface InstanceOutcome {
   /** Any one of these compute hosts: `host/cmp1`. */

@@ -32,6 +32,8 @@ export const EVACUATION_WORDS: Readonly<Record<EvacuationOutcome, string>> = {
   'evacuation-blocked': 'would stay down: too few services or hosts left to evacuate',
   'lvm-volume': 'would stay down if an attached LVM volume is on this host',
   'not-evacuable': 'would stay down: paused, rescued, migrating or busy',
+  tpm: 'would stay down: its TPM is on this host',
+  'pci-device': 'would stay down unless another host has a free PCI device of its kind',
   'opted-out': 'would stay down: opted out of instance HA',
   rebuilt: 'would be rebuilt on another host, losing all local data',
   reboots: 'would reboot on another host',

@@ -5,6 +5,8 @@ import { removeSetting } from './owned.ts';
 import type { InstanceAct } from '../model/operator-act.ts';
 import { listAll } from './pages.ts';
 import type { Session } from './session.ts';
+import { pinOf } from '../model/pinned.ts';
+import type { Pin } from '../model/pinned.ts';
 
 const VERSION = '2.64';
 /** RUNNING and PAUSED in nova/compute/power_state.py. */
@@ -32,6 +34,8 @@ export interface CloudInstance {
   /** It has a root or ephemeral disk that is not a volume. */
   readonly hasNovaDisk: boolean;
   readonly hasVolume: boolean;
+  /** Why it cannot be live-migrated. */
+  readonly pin?: Pin | undefined;
 }
 
 interface Server {
@@ -128,6 +132,7 @@ function instanceOf(server: Server): CloudInstance {
     running: LIVE_POWER_STATES.has(server['OS-EXT-STS:power_state']),
     hasNovaDisk: server.image !== '' || (server.flavor.ephemeral ?? 0) > 0,
     hasVolume: (server['os-extended-volumes:volumes_attached'] ?? []).length > 0,
+    pin: pinOf(server.metadata ?? {}, server.flavor.extra_specs),
   };
 }
 

@@ -10,6 +10,7 @@ import { viewersOf } from './peers.ts';
 import type { Login, Portal } from './portal.ts';
 import { projectSession } from './project-session.ts';
 import { refusalFor } from './refusal.ts';
+import { pinOf } from '../model/pinned.ts';
 
 const PROJECTS_AT_ONCE = 4;
 
@@ -63,6 +64,7 @@ export function describe(
     processors: server.flavor.vcpus,
     memoryMiB: server.flavor.ram,
     ...(stopAfterSeconds !== undefined && { stopAfterSeconds }),
+    ...(pinOf(server.metadata, server.flavor.extra_specs) === 'tpm' && { hasTpm: true as const }),
     viewers: viewersOf(portal, server.id),
   };
 }

@@ -20,7 +20,11 @@ export interface Server {
   readonly locked: boolean;
   readonly tags: readonly string[];
   readonly metadata: Readonly<Record<string, string>>;
-  readonly flavor: { readonly vcpus: number; readonly ram: number };
+  readonly flavor: {
+    readonly vcpus: number;
+    readonly ram: number;
+    readonly extra_specs?: Readonly<Record<string, string>>;
+  };
   /** Empty when it boots from a volume. */
   readonly image: '' | { readonly id: string };
   readonly 'OS-EXT-STS:task_state': string | null;

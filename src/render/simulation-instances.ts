@@ -10,6 +10,8 @@ const KINDS: Readonly<Record<InstanceKind, string>> = {
   image: 'booted from an image',
   volume: 'booted from a volume',
   'opted-out': 'with HA_Enabled=False',
+  tpm: 'with a TPM',
+  pci: 'with a PCI device',
 };
 const NAMED = 5;
 

@@ -6,9 +6,12 @@ import { APT_FUNCTIONS } from './packages-scripts.ts';
 export interface Waiting {
   /** Names of packages. */
   readonly updates: readonly string[];
-  /** Version of a kernel that is installed and does not run yet. */
+  /** Version of a kernel that is installed and does not run yet, or not with its new parameters. */
   readonly kernel: string | undefined;
 }
+
+/** Exists from a change of the kernel's parameters until the next boot. */
+export const NEW_PARAMETERS = '/run/hastack-new-kernel-parameters';
 
 /** Containers share the kernel of their machine, and have none installed. */
 export const WAITING = {
@@ -18,6 +21,7 @@ patiently $apt --simulate --with-new-pkgs upgrade || fail
 printf '%s\\n' "$out" | sed -n 's/^Inst \\([^ ]*\\) .*/update \\1/p'
 newest=$(for image in /boot/vmlinuz-*; do [ ! -e "$image" ] || echo "\${image#/boot/vmlinuz-}"; done | sort -V | tail -n 1)
 [ -z "$newest" ] || [ "$newest" = "$(uname -r)" ] || echo "kernel $newest"
+[ ! -e ${NEW_PARAMETERS} ] || echo "kernel $(uname -r) with new parameters"
 `,
   timeout: 600,
 } as const;
@@ -26,7 +30,10 @@ export function parseWaiting(output: string): Waiting {
   const lines = output.split('\n').map((line) => line.split(' '));
   return {
     updates: lines.flatMap(([what, name = '']) => (what === 'update' ? [name] : [])),
-    kernel: lines.find(([what]) => what === 'kernel')?.[1],
+    kernel: lines
+      .find(([what]) => what === 'kernel')
+      ?.slice(1)
+      .join(' '),
   };
 }
 

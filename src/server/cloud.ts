@@ -156,6 +156,7 @@ export class Cloud {
         memoryMiB: each.memoryMiB,
         addresses: [...each.addresses],
         created: each.created,
+        ...(each.pin && { pin: each.pin }),
       }));
       return { at: new Date(this.#clock.now()).toISOString(), instances: inOrder(instances), found, trouble: null };
     } catch (error) {

@@ -37,7 +37,8 @@ export class Drains {
     if (this.#running.get(host)?.ended === false) throw refused(`${host} is being drained already`);
     const look = await lookAtCloud(this.#desk, host);
     const machine = machineOf(look, host);
-    const { moving, refusal, cpuWarning } = compatibleMoves(this.#cluster, host, look);
+    const { moving, refusal, pinned, cpuWarning } = compatibleMoves(this.#cluster, host, look);
+    if (pinned.length > 0) throw refused(pinned.join('; '));
     if (refusal !== null)
       throw refused(
         `the other servers cannot take the instances of ${host}${cpuWarning === null ? '' : `. ${cpuWarning}`}`,

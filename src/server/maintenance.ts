@@ -57,6 +57,7 @@ export class Maintenance {
       hosts: plan.map((each) => ({
         ...each,
         instances: [...each.instances],
+        pinned: [...each.pinned],
         obstacles: [...each.obstacles],
         lost: [...each.lost],
       })),

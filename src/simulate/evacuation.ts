@@ -1,11 +1,12 @@
 // Which instances of a failed compute host reboot elsewhere and which stay down, by the rules of the instance HA agent.
-// Capacity is memory only: vCPUs, aggregates, server groups and PCI devices can rule out further targets. Pure.
+// Capacity is memory only: vCPUs, aggregates and server groups can rule out further targets. Pure.
 import { hostsWithRole, serviceHosts } from '../model/cluster.ts';
 import type { Cluster } from '../model/cluster.ts';
 import { localDiskHosts, rebuildsLocalDisks } from '../model/evacuation.ts';
 import type { EvacuationOutcome } from '../model/evacuation.ts';
 import { sharedDiskStore } from '../model/instance-disks.ts';
 import { volumeStore } from '../model/volume-store.ts';
+import type { Pin } from '../model/pinned.ts';
 
 export interface Evacuee {
   /** It has a root or ephemeral disk that Nova manages, as opposed to volumes only. */
@@ -13,6 +14,7 @@ export interface Evacuee {
   readonly hasVolume: boolean;
   /** False in a state from which the agent does not evacuate, such as paused or migrating. */
   readonly evacuable: boolean;
+  readonly pin?: Pin | undefined;
   readonly memoryMiB: number;
   readonly metadata: Readonly<Record<string, string>>;
 }
@@ -57,6 +59,7 @@ export class EvacuationPredictor {
   #obstacle({ host, canFence }: HostFailure, instance: Evacuee): EvacuationOutcome | undefined {
     if (!('instance-ha' in this.#cluster.services)) return 'no-instance-ha';
     if (hasOptedOut(instance)) return 'opted-out';
+    if (instance.pin === 'tpm') return 'tpm';
     if (instance.hasNovaDisk && !this.#stores.has(host) && !rebuildsLocalDisks(this.#cluster)) return 'local-disk';
     if (!canFence) return 'no-fencing';
     return instance.evacuable ? undefined : 'not-evacuable';
@@ -74,6 +77,7 @@ export class EvacuationPredictor {
     if (target === undefined || target.free < instance.memoryMiB) return 'no-capacity';
     if (!canEvacuate) return 'evacuation-blocked';
     target.free -= instance.memoryMiB;
+    if (instance.pin === 'pci') return 'pci-device';
     if (instance.hasNovaDisk && store === undefined) return 'rebuilt';
     return instance.hasVolume && this.#lvmHosts.has(host) ? 'lvm-volume' : 'reboots';
   }

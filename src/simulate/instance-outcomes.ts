@@ -9,9 +9,10 @@ import { EvacuationPredictor, hasOptedOut } from './evacuation.ts';
 import type { Evacuee } from './evacuation.ts';
 import type { FailureModel } from './model.ts';
 import type { SingleResult } from './promises.ts';
+import { PINS } from '../model/pinned.ts';
 
 /** An instance under `cloud:`. */
-export interface DeclaredInstance extends Pick<Evacuee, 'metadata'> {
+export interface DeclaredInstance extends Pick<Evacuee, 'metadata' | 'pin'> {
   /** `PROJECT/NAME` */
   readonly name: string;
   readonly bootsFromVolume: boolean;
@@ -22,6 +23,7 @@ const SAMPLES: readonly (Evacuee & { readonly kind: InstanceKind })[] = [
   { ...FROM_IMAGE, kind: 'image' },
   { ...FROM_IMAGE, kind: 'volume', hasNovaDisk: false, hasVolume: true },
   { ...FROM_IMAGE, kind: 'opted-out', metadata: { HA_Enabled: 'False' } },
+  ...PINS.map((pin) => ({ ...FROM_IMAGE, kind: pin, pin })),
 ];
 
 export function instanceOutcomes(
@@ -63,5 +65,5 @@ export function instanceOutcomes(
 
 function kindOf(instance: DeclaredInstance): InstanceKind {
   if (hasOptedOut(instance)) return 'opted-out';
-  return instance.bootsFromVolume ? 'volume' : 'image';
+  return instance.pin ?? (instance.bootsFromVolume ? 'volume' : 'image');
 }

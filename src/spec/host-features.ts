@@ -1,13 +1,15 @@
 // Objects under `cloud:` that the APIs accept but that the hosts, as the spec configures them, cannot serve.
-// Warnings: such a spec deploys.
+// Only `tpm` and `devices` are refused: a spec with the same as `properties` has always deployed.
 import type { Cluster } from '../model/cluster.ts';
 import type { Finding } from '../model/finding.ts';
 import { uplinksOf } from '../model/host-links.ts';
 import type { CloudFile } from './cloud/objects.ts';
 import type { ConfigEntry } from './config-entries.ts';
 import { entriesOf, own } from './lookup.ts';
+import { pciCards } from '../model/pci.ts';
+import { PCI_ALIAS, hasTpms } from '../model/pinned.ts';
+import { extraSpecsOf, hasTpm } from './cloud/pins.ts';
 
-const PCI_ALIAS = 'pci_passthrough:alias';
 const VLAN_INTERFACE = /\.\d+$|^vlan\d+$/;
 
 export function hostFeatureFindings(
@@ -15,7 +17,11 @@ export function hostFeatureFindings(
   cluster: Cluster,
   config: readonly ConfigEntry[],
 ): readonly Finding[] {
-  return files.flatMap((file) => [...doubleTags(file, cluster), ...undefinedAliases(file, config)]);
+  return files.flatMap((file) => [
+    ...doubleTags(file, cluster),
+    ...undefinedAliases(file, cluster, config),
+    ...tpmImages(file, cluster),
+  ]);
 }
 
 function doubleTags({ spec, locate }: CloudFile, { hosts }: Cluster): readonly Finding[] {
@@ -43,26 +49,67 @@ function doubleTags({ spec, locate }: CloudFile, { hosts }: Cluster): readonly F
   });
 }
 
-function undefinedAliases({ spec, locate }: CloudFile, config: readonly ConfigEntry[]): readonly Finding[] {
-  const defined = new Set(
-    config
-      .filter(({ file, section, option }) => file.endsWith('nova.conf') && section === 'pci' && option === 'alias')
-      .flatMap(({ value }) => Array.from(String(value).matchAll(/"name"\s*:\s*"([^"]*)"/g), ([, name]) => name)),
-  );
-  return entriesOf(spec.flavors).flatMap(([flavor, { properties }]) =>
-    (own(properties, PCI_ALIAS) ?? '')
+function undefinedAliases(
+  { spec, locate }: CloudFile,
+  cluster: Cluster,
+  config: readonly ConfigEntry[],
+): readonly Finding[] {
+  const overridden = config
+    .filter(({ file, section, option }) => file.endsWith('nova.conf') && section === 'pci' && option === 'alias')
+    .flatMap(({ value }) => Array.from(String(value).matchAll(/"name"\s*:\s*"([^"]*)"/g), ([, name]) => name));
+  const defined = overridden.length > 0 ? overridden : pciCards(cluster).map(({ name }) => name);
+  return entriesOf(spec.flavors).flatMap(([name, flavor]) =>
+    (own(extraSpecsOf(flavor), PCI_ALIAS) ?? '')
       .split(',')
       .map((request) => request.replace(/:.*/, '').trim())
-      .filter((alias) => alias !== '' && !defined.has(alias))
-      .map((alias): Finding => ({
-        rule: 'spec.pci-alias',
-        severity: 'warning',
-        impact: 'Nova refuses to create instances of this flavor.',
-        message: `The flavor ${flavor} requests the PCI alias ${alias}, which nova.conf does not define.`,
-        at: locate(['flavors', flavor, 'properties', PCI_ALIAS]),
-        remediation:
-          'hastack does not set up PCI passthrough. Remove the property, or prepare the hosts yourself and set alias and device_spec under config: { nova.conf: { pci: ... } }.',
-        source: 'Nova option [pci] alias',
-      })),
+      .filter((alias) => alias !== '' && !defined.includes(alias))
+      .map((alias): Finding => {
+        const isDevice = own(flavor.devices, alias) !== undefined;
+        return {
+          rule: 'spec.pci-alias',
+          severity: isDevice ? 'critical' : 'warning',
+          impact: 'Nova refuses to create instances of this flavor.',
+          message: `The flavor ${name} requests the PCI alias ${alias}, which nova.conf does not define.`,
+          at: locate(['flavors', name, ...(isDevice ? ['devices', alias] : ['properties', PCI_ALIAS])]),
+          remediation: `Add services: { nova: { pci: { ${alias}: { id: "VENDOR:PRODUCT", hosts: [...] } } } }, and no alias under config.`,
+          source: 'Nova option [pci] alias',
+        };
+      }),
   );
+}
+
+function tpmImages({ spec, locate }: CloudFile, cluster: Cluster): readonly Finding[] {
+  return entriesOf(spec.images)
+    .filter(([, image]) => hasTpm(image))
+    .map(([name, { tpm, firmware }]): Finding => {
+      const common = {
+        rule: 'spec.tpm',
+        at: locate(['images', name, tpm === true ? 'tpm' : 'properties']),
+        source: 'https://docs.openstack.org/nova/2025.1/admin/emulated-tpm.html',
+      };
+      const broken = {
+        ...common,
+        severity: tpm === true ? 'critical' : 'warning',
+        impact: 'Its instances do not start.',
+      } as const;
+      if (!hasTpms(cluster))
+        return {
+          ...broken,
+          message: `The image ${name} has a TPM, whose key needs Barbican.`,
+          remediation: 'Add services: { barbican: true }.',
+        };
+      if (tpm === true && firmware === 'bios')
+        return {
+          ...broken,
+          message: `The image ${name} has Secure Boot, which needs UEFI.`,
+          remediation: 'Remove firmware: bios.',
+        };
+      return {
+        ...common,
+        severity: 'info',
+        impact: 'They stay down while their host is down, and `maintenance` needs --stop-instances.',
+        message: `Instances of the image ${name} have a TPM, so Nova cannot live-migrate, evacuate or rebuild them.`,
+        remediation: 'Use it only for guests that need a TPM, and back them up.',
+      };
+    });
 }

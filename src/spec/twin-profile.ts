@@ -17,6 +17,7 @@ import { layLinks, layTuned } from './twin-links.ts';
 import { isMachine, machineDifferences, onlyMachines, sparingMachines } from './twin-machines.ts';
 import { CPU_BOUND_DEFAULTS, isCpuBound, slowTimers } from './twin-timers.ts';
 import { layTunnels } from './twin-tunnels.ts';
+import { layPci } from './twin-pci.ts';
 
 export interface TwinSettings {
   /** Boards of the twins, by host name, where the lab wants others than the profile gives. */
@@ -40,6 +41,7 @@ export function layTwinProfile(cluster: Cluster, settings: TwinSettings): Twinne
   const outside = [layCeph, layDeviceClasses, laySan, layNfs, laySwift, layLdap, layOidc, layAcme, layBackups];
   const steps = [
     ...outside,
+    layPci,
     layServices,
     layCpuBoundDefaults,
     layLinks,

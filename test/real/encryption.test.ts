@@ -17,17 +17,13 @@ import { createAccount } from './support/tenant/account.ts';
 import { checkWriter, inGuest } from './support/tenant/records.ts';
 import { loadState, tenantFile } from './support/tenant/state.ts';
 import type { Writer } from './support/tenant/state.ts';
-import { assertTenantIntact, moveIn, tenantClient } from './support/tenant/tenant.ts';
+import { SEALED_ONLY, assertTenantIntact, moveIn, tenantClient } from './support/tenant/tenant.ts';
 import { apiOf, soon } from './support/twin-cloud.ts';
 
 type Rows = readonly { readonly ID: string }[];
 
 const KEPT = join(dirname(SPEC), 'kept');
 const MARKER = 'a-marker-in-plain-text';
-/** Of the resident tenant, only the instance that boots from an encrypted volume. */
-const WITHOUT = ['shared-image', 'root', 'data', 'archive', 'volume-snapshot', 'backup', 'server-snapshot'].concat(
-  ['from-image', 'from-volume'].flatMap((name) => [name, `${name}-port`, `${name}-ip`]),
-);
 
 let lab: Lab;
 let tenant: StockClient;
@@ -38,7 +34,7 @@ describe.skipIf(TWINS === undefined)('encrypted volumes', { timeout: 20 * MINUTE
     lab = await labOf(SPEC);
     for (const host of ['srv2', 'srv3']) await on(host, `systemctl stop ${TIMER} ${NAME}`);
     await serveRepository();
-    await moveIn(lab, WITHOUT);
+    await moveIn(lab, SEALED_ONLY);
     await open();
   }, 20 * MINUTES);
 
@@ -76,14 +72,15 @@ describe.skipIf(TWINS === undefined)('encrypted volumes', { timeout: 20 * MINUTE
     const host = await hostOf();
     await hastack('lab', 'power', 'off', '--spec', SPEC, host);
     try {
-      await soon('Nova knows', async () => admin.run(`--os-compute-api-version 2.53 compute service set --down ${host} nova-compute`)); // prettier-ignore
-      await admin.run(`--os-compute-api-version 2.53 server evacuate ${ids['from-sealed']}`);
+      await soon('Nova knows', async () => admin.run(`compute service set --down ${host} nova-compute`)); // prettier-ignore
+      // Debian 12's client fails to print Nova's answer.
+      await admin.run(`server evacuate ${ids['from-sealed']}`).catch((error) => expect(String(error)).toContain('to_dict')); // prettier-ignore
       await admin.wait(`server show ${ids['from-sealed']}`, 'ACTIVE');
       expect(await hostOf()).not.toBe(host);
       await assertTenantIntact(lab, { mayReboot: true });
     } finally {
       await hastack('lab', 'power', 'on', '--spec', SPEC, host);
-      await soon('its service is up', async () => admin.run(`--os-compute-api-version 2.53 compute service set --up ${host} nova-compute`), 6 * MINUTES); // prettier-ignore
+      await soon('its service is up', async () => admin.run(`compute service set --up ${host} nova-compute`), 6 * MINUTES); // prettier-ignore
       await healthy();
     }
   });
@@ -114,7 +111,7 @@ describe.skipIf(TWINS === undefined)('encrypted volumes', { timeout: 20 * MINUTE
     onTestFinished(async () => writeFile(SPEC, text));
     await writeFile(SPEC, text.replace('barbican: true', 'barbican: false'));
     expect(JSON.stringify(await json('plan'))).toContain(
-      'the spec removes Barbican, but Cinder has 1 encrypted volume',
+      'the spec removes Barbican, but the cloud has 1 encrypted volume',
     );
     const another = `kek: ${Buffer.alloc(32, 1).toString('base64')}`;
     const spec = parseDocument(text);
@@ -188,7 +185,7 @@ describe.skipIf(TWINS === undefined)('a new cloud with the old repository', { ti
 
 async function open(): Promise<void> {
   lab = await labOf(SPEC);
-  [tenant, admin] = [tenantClient(lab), stockClient(lab)];
+  [tenant, admin] = [tenantClient(lab), stockClient(lab, undefined, ['--os-compute-api-version=2.53'])];
   for (const client of [tenant, admin]) onTestFinished(() => client.close());
 }
 

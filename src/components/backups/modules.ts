@@ -33,9 +33,10 @@ import scheduler from '#programs/backups/programs/scheduler.py';
 import settings from '#programs/backups/programs/settings.py';
 import surroundings from '#programs/backups/programs/surroundings.py';
 import take from '#programs/backups/programs/take.py';
+import tpm from '#programs/backups/programs/tpm.py';
 import variables from '#programs/backups/programs/variables.py';
 
-export const AGENT_MODULES = { agent, ceph, disks, export: exporter, guests, room, settings, variables };
+export const AGENT_MODULES = { agent, ceph, disks, export: exporter, guests, room, settings, tpm, variables };
 
 /** Beside those of the agent. */
 export const SCHEDULER_MODULES = {

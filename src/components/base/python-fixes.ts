@@ -5,8 +5,16 @@ import type { Resource } from '../../model/resource.ts';
 import { file } from '../../resources/file.ts';
 
 const MODULE = 'hastack_python_fixes';
-const PATH = `/usr/lib/python3/dist-packages/${MODULE}`;
 
 export function pythonFixes(): readonly Resource[] {
-  return [file({ path: `${PATH}.py`, content: program }), file({ path: `${PATH}.pth`, content: `import ${MODULE}\n` })];
+  return importedAtStart(MODULE, program);
+}
+
+/** A module that every Python process imports. */
+export function importedAtStart(name: string, content: string, notifies?: readonly string[]): readonly Resource[] {
+  const path = `/usr/lib/python3/dist-packages/${name}`;
+  return [
+    file({ path: `${path}.py`, content, ...(notifies && { notifies }) }),
+    file({ path: `${path}.pth`, content: `import ${name}\n`, ...(notifies && { notifies }) }),
+  ];
 }

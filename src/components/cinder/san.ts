@@ -9,11 +9,10 @@ import type { Resource } from '../../model/resource.ts';
 import { sanBackends } from '../../model/storage-tiers.ts';
 import { directory, file } from '../../resources/file.ts';
 import { VOLUME_SERVICE, volumeServiceMoves } from './moving.ts';
+import { importedAtStart } from '../base/python-fixes.ts';
 
 /** oslo.config reads it besides cinder.conf, also when that is named on the command line. */
 const CONFIG_DIRECTORY = '/etc/cinder/cinder.conf.d';
-const PATCH = 'hastack_cinder_cluster';
-const SITE = '/usr/lib/python3/dist-packages';
 
 export function sanSections({ cluster }: HostContext): ConfigTree {
   return Object.fromEntries(
@@ -48,7 +47,6 @@ export function sanFiles(ctx: HostContext): readonly Resource[] {
       secret: true,
       notifies,
     }),
-    file({ path: `${SITE}/${PATCH}.py`, content: sanCluster, notifies }),
-    file({ path: `${SITE}/${PATCH}.pth`, content: `import ${PATCH}\n`, notifies }),
+    ...importedAtStart('hastack_cinder_cluster', sanCluster, notifies),
   ];
 }

@@ -40,6 +40,10 @@ import {
 import { MIGRATION_SSH_PORT, MIGRATION_SSH_SECRETS, migrationSsh } from './migration-ssh.ts';
 import { tapsStayOn } from './taps.ts';
 import { oldKeyHealth } from './old-ceph-keys.ts';
+import novaTpm from '#programs/swtpm/nova_tpm.py';
+import { hasTpms } from '../../model/pinned.ts';
+import { importedAtStart } from '../base/python-fixes.ts';
+import { pciGuard, pciResources } from './pci.ts';
 
 const UNIT = 'nova-compute';
 const NOTIFIES = [`unit:${UNIT}`];
@@ -59,6 +63,7 @@ export default component({
     'mirror-share-client',
     'iscsi-initiator',
     'multipath',
+    'barbican',
   ],
   when: (cluster) => 'nova' in cluster.services,
   // Not nova-compute-qemu, which brings QEMU for every architecture: how instances run is an option only.
@@ -88,6 +93,7 @@ export default component({
     // Consoles, for the proxies on the control hosts.
     { port: CONSOLE_PORTS.first, through: CONSOLE_PORTS.last, protocol: 'tcp', use: 'internal', from: 'members' },
   ],
+  guards: [pciGuard],
   steps: [
     {
       on: 'each',
@@ -110,7 +116,9 @@ function computeResources(ctx: HostContext): readonly Resource[] {
   return [
     ...cephKeys(ctx),
     ...guestPriority(ctx),
+    ...pciResources(ctx),
     locks('nova'),
+    ...(hasTpms(ctx.cluster) ? importedAtStart('hastack_nova_tpm', novaTpm, NOTIFIES) : []),
     ...(ctx.host.roles.some((role) => ['control', 'database', 'messaging'].includes(role))
       ? tenantLimits(ctx, { service: 'nova', program: limits, uses: ['space'], notifies: NOTIFIES })
       : []),

@@ -15,6 +15,8 @@ import { REPORTS } from '../shared/timers.ts';
 import { usesMultipath } from '../../model/storage-tiers.ts';
 import { CEPH_FSID_SECRET, volumeStore } from '../../model/volume-store.ts';
 import { keyManagerSections } from '../oslo/key-manager.ts';
+import { hasTpms } from '../../model/pinned.ts';
+import { pciSection } from '../nova/pci.ts';
 
 const NAME = 'nova';
 export const CONF = '/etc/nova/nova-compute.conf';
@@ -56,20 +58,25 @@ export function novaComputeConf(ctx: HostContext): ConfigTree {
     vnc: consoleSection(ctx),
     ...(hasSpice(ctx.cluster) ? { spice: spiceSection(ctx) } : {}),
     libvirt: libvirtSection(ctx),
+    ...pciSection(ctx.cluster, ctx.host.name),
     oslo_concurrency: concurrencySection(NAME),
     ...novaNotifications(ctx),
     oslo_messaging_rabbit: RABBIT,
-    workarounds: {
-      // With host-model Nova compares the source's physical CPU, including flags that KVM never offers, and so rejects even
-      // identical hosts (Nova bug 2039803). libvirt still checks the guest's CPU. Also set with a named model: instances
-      // keep host-model until their next hard reboot.
-      skip_cpu_compare_on_dest: true,
-      // An evacuated instance's directory would otherwise stay on its old host, and a migration back would fail.
-      // Nova forbids this on a shared directory, which an overridden path may be.
-      ...(withCeph(ctx) && hasDefaultInstancesPath(ctx.cluster, ctx.host.name)
-        ? { ensure_libvirt_rbd_instance_dir_cleanup: true }
-        : {}),
-    },
+    workarounds: workarounds(ctx),
+  };
+}
+
+function workarounds(ctx: HostContext): OptionTable {
+  return {
+    // With host-model Nova compares the source's physical CPU, including flags that KVM never offers, and so rejects even
+    // identical hosts (Nova bug 2039803). libvirt still checks the guest's CPU. Also set with a named model: instances
+    // keep host-model until their next hard reboot.
+    skip_cpu_compare_on_dest: true,
+    // An evacuated instance's directory would otherwise stay on its old host, and a migration back would fail.
+    // Nova forbids this on a shared directory, which an overridden path may be.
+    ...(withCeph(ctx) && hasDefaultInstancesPath(ctx.cluster, ctx.host.name)
+      ? { ensure_libvirt_rbd_instance_dir_cleanup: true }
+      : {}),
   };
 }
 
@@ -103,6 +110,7 @@ function libvirtSection(ctx: HostContext): OptionTable {
     // A guest that writes faster than the network is slowed down instead of never arriving.
     live_migration_permit_auto_converge: true,
     num_pcie_ports: 16,
+    ...(hasTpms(ctx.cluster) ? { swtpm_enabled: true } : {}),
     ...(usesMultipath(ctx.cluster) ? { volume_use_multipath: true } : {}),
     ...(withCeph(ctx)
       ? {

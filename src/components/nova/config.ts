@@ -16,6 +16,8 @@ import { novaNotifications } from '../shared/telemetry.ts';
 import { REPORTS } from '../shared/timers.ts';
 import { MIDDLEWARE, POLICY, cacheSection, concurrencySection } from '../oslo/sections.ts';
 import { CONSOLE_PORT, METADATA_SECRET, NAME } from './names.ts';
+import { pciCards } from '../../model/pci.ts';
+import { pciSection } from './pci.ts';
 
 export function novaConf(ctx: HostContext): ConfigTree {
   const workers = workersOf(ctx.cluster, NAME);
@@ -44,6 +46,7 @@ export function novaConf(ctx: HostContext): ConfigTree {
     // Seconds. New compute hosts are mapped to their cell without a hand.
     scheduler: { workers, discover_hosts_in_cells_interval: 30 },
     ...schedulerFilters(ctx),
+    ...pciSection(ctx.cluster),
     keystone: client,
     keystone_authtoken: authtokenSection(ctx, NAME, 'compute'),
     service_user: serviceUserSection(ctx, NAME),
@@ -73,14 +76,17 @@ const DEFAULT_FILTERS: readonly string[] = [
   'ServerGroupAffinityFilter',
 ];
 
-/** Only where an aggregate has properties: with these filters, a flavor with an unscoped extra spec needs a matching aggregate. */
+/** Those for aggregates only where one has properties: with them, a flavor with an unscoped extra spec needs a matching aggregate. */
 function schedulerFilters(ctx: HostContext): ConfigTree {
   const aggregates = (ctx.options(NAME)['aggregates'] ?? {}) as Readonly<
     Record<string, { readonly properties?: object }>
   >;
-  if (Object.values(aggregates).every(({ properties = {} }) => Object.keys(properties).length === 0)) return {};
-  const filters = [...DEFAULT_FILTERS, 'AggregateInstanceExtraSpecsFilter', 'AggregateImagePropertiesIsolation'];
-  return { filter_scheduler: { enabled_filters: filters.join(',') } };
+  const hasProperties = Object.values(aggregates).some(({ properties = {} }) => Object.keys(properties).length > 0);
+  const more = [
+    ...(hasProperties ? ['AggregateInstanceExtraSpecsFilter', 'AggregateImagePropertiesIsolation'] : []),
+    ...(pciCards(ctx.cluster).length > 0 ? ['PciPassthroughFilter'] : []),
+  ];
+  return more.length === 0 ? {} : { filter_scheduler: { enabled_filters: [...DEFAULT_FILTERS, ...more].join(',') } };
 }
 
 function consoleSection(ctx: HostContext): OptionTable {

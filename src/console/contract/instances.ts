@@ -1,6 +1,7 @@
 // Instances of all projects, and what can be done with one.
 import { z } from 'zod';
 import { INSTANCE_ACTS } from '../../model/operator-act.ts';
+import { PINS } from '../../model/pinned.ts';
 
 const Instance = z.object({
   id: z.string(),
@@ -14,6 +15,7 @@ const Instance = z.object({
   memoryMiB: z.number(),
   addresses: z.array(z.string()),
   created: z.string(),
+  pin: z.enum(PINS).optional().describe('Why it cannot be live-migrated'),
 });
 export type Instance = z.infer<typeof Instance>;
 

@@ -29,6 +29,7 @@ export const MaintenancePlan = z.object({
       host: z.string(),
       instances: z.array(z.string()).describe('Those that run on it: they move to others first'),
       refusal: z.enum(['alone', 'no-room']).nullable().describe('Why they cannot'),
+      pinned: z.array(z.string()).describe('Instances that can only be shut down, each with the reason'),
       obstacles: z.array(z.string()).describe('Instances that can be neither migrated nor shut down'),
       cpuWarning: z.string().nullable().describe('Hosts whose CPU cannot take its instances, and the remedy'),
       lost: z.array(z.enum(CAPABILITIES)).describe('What nobody can do while it is off'),

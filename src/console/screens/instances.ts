@@ -175,7 +175,7 @@ function rows(instance: Instance, view: InstancesView): readonly Child[] {
 
 function possible(instance: Instance): readonly InstanceAct[] {
   const group = groupOf(instance);
-  if (group === 'runs') return ['stop', 'restart', 'move', 'snapshot'];
+  if (group === 'runs') return ['stop', 'restart', ...(instance.pin ? [] : (['move'] as const)), 'snapshot'];
   return group === 'stopped' ? ['start', 'snapshot'] : [];
 }
 
@@ -195,6 +195,7 @@ function acts(instance: Instance, view: InstancesView): Element {
   return h(
     'div',
     { class: 'plan', key: 'acts' },
+    instance.pin !== undefined && h('p', { key: 'pin', class: 'small soft' }, say.pins[instance.pin]),
     possible(instance).map((each) =>
       h('button', { key: each, disabled: !mayAct, on: { click: () => choose({ act: each }) } }, say.acts[each]),
     ),

@@ -111,15 +111,16 @@ function few(names: readonly string[]): string {
 function planned({ work, hosts }: MaintenancePlan, { begin, leavePlan, texts }: MaintenanceView): Element {
   const { maintenance: say, instances, capabilities, list } = texts;
   const names = hosts.map(({ host }) => host);
-  const stuck = hosts.some(({ refusal }) => refusal !== null);
+  const stuck = hosts.some(({ refusal, pinned }) => refusal !== null || pinned.length > 0);
   return h(
     'div',
     { class: 'plan', role: 'group', key: 'plan' },
     h('p', {}, h('b', {}, say.asks[work](list(names)))),
     hosts.length > 1 && h('p', {}, say.inTurn),
-    hosts.map(({ host, instances: running, refusal, obstacles, cpuWarning, lost }) => [
-      running.length > 0 && h('p', {}, say[refusal === null ? 'move' : 'stuck'](host, running.length)),
-      [...obstacles, cpuWarning].map((text) => text !== null && h('p', { class: 'trouble' }, text)),
+    hosts.map(({ host, instances: running, refusal, pinned, obstacles, cpuWarning, lost }) => [
+      running.length > pinned.length &&
+        h('p', {}, say[refusal === null ? 'move' : 'stuck'](host, running.length - pinned.length)),
+      [...pinned, ...obstacles, cpuWarning].map((text) => text !== null && h('p', { class: 'trouble' }, text)),
       lost.length > 0 &&
         h('p', { class: 'trouble' }, say.lost(host, list(lost.map((capability) => capabilities[capability])))),
     ]),

@@ -31,3 +31,8 @@ export const EN_COMPONENTS: Readonly<Record<string, string>> = {
   aodh: 'Aodh (alarms)',
   barbican: 'Barbican (keys)',
 };
+
+export const EN_PINS = {
+  tpm: 'It has a TPM, so it cannot be live-migrated or evacuated.',
+  pci: 'It has a PCI device, so it cannot be live-migrated.',
+};

@@ -6,7 +6,7 @@ import { EN_SERVICES } from './services.ts';
 import { EN_DESKTOPS } from './desktops.ts';
 import { EN_DISKS } from './disks.ts';
 import { EN_USAGE } from './usage.ts';
-import { EN_COMPONENTS } from './en-names.ts';
+import { EN_COMPONENTS, EN_PINS } from './en-names.ts';
 
 export const EN = {
   locale: 'en-GB',
@@ -23,7 +23,6 @@ export const EN = {
   services: EN_SERVICES,
   /** Titles of drills by their names; where there is none it is called as its report does. */
   drills: {} as Readonly<Record<string, string>>,
-
   logIn: {
     title: 'Log in',
     how: 'Open the link that hastack serve printed in its terminal, or paste it here. Each link lets in one browser, once.',
@@ -285,6 +284,7 @@ export const EN = {
     size: (processors: number, gib: string) => `${processors} CPU, ${gib} GiB`,
     nowhere: 'on no server',
     more: 'Show more',
+    pins: EN_PINS,
     acts: { start: 'Start', stop: 'Stop', restart: 'Restart', move: 'Migrate', snapshot: 'Snapshot' },
     screen: 'VNC console',
     openScreen: 'Open the VNC console in a new tab',

@@ -11,6 +11,7 @@ export const KO_COMPONENTS: Readonly<Record<string, string>> = {
   keystone: 'Keystone (인증)',
   glance: 'Glance (이미지)',
   placement: 'Placement',
+  swtpm: '에뮬레이션 TPM',
   nova: 'Nova 컨트롤 플레인',
   'nova-compute': 'Nova 컴퓨트',
   'nova-host-mapping': 'Nova 셀 매핑',
@@ -177,6 +178,8 @@ export const KO_EVACUATION = {
     'evacuation-blocked': '복구 안 됨: 대피에 필요한 서비스나 호스트가 부족함',
     'lvm-volume': '연결된 LVM 볼륨이 이 호스트에 있으면 복구 안 됨',
     'not-evacuable': '복구 안 됨: 일시 정지, 레스큐, 마이그레이션 또는 작업 중',
+    tpm: '복구 안 됨: TPM이 이 서버에 있음',
+    'pci-device': '다른 서버에 같은 종류의 빈 PCI 장치가 없으면 복구 안 됨',
     'opted-out': '복구 안 됨: 인스턴스 HA에서 제외됨',
     rebuilt: '다른 호스트에서 재구축됨, 로컬 데이터는 모두 손실',
     reboots: '다른 호스트에서 재부팅됨',
@@ -204,4 +207,9 @@ export const KO_WITHOUT = {
   'desktop-echo': '데스크톱 화면이 끊긴 시간',
   'object-set': '오브젝트를 쓰고 읽을 수 없었던 시간',
   control: '측정하는 컴퓨터가 멈춘 시간',
+};
+
+export const KO_PINS = {
+  tpm: 'TPM이 있어 라이브 마이그레이션하거나 다른 서버에서 복구할 수 없습니다.',
+  pci: 'PCI 장치가 있어 라이브 마이그레이션할 수 없습니다.',
 };

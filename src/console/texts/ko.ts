@@ -6,7 +6,7 @@ import { KO_DISKS } from './disks.ts';
 import { KO_USAGE } from './usage.ts';
 import type { Texts } from './en.ts';
 import { duration } from './ko-duration.ts';
-import { KO_CAPABILITIES, KO_COMPONENTS, KO_DRILLS, KO_EVACUATION, KO_WITHOUT } from './ko-names.ts';
+import { KO_CAPABILITIES, KO_COMPONENTS, KO_PINS, KO_DRILLS, KO_EVACUATION, KO_WITHOUT } from './ko-names.ts';
 
 const list = (items: readonly string[]): string => items.join(', ');
 
@@ -273,6 +273,7 @@ export const KO: Texts = {
     size: (processors, gib) => `CPU ${processors}개, ${gib} GiB`,
     nowhere: '서버 없음',
     more: '더 보기',
+    pins: KO_PINS,
     acts: { start: '시작', stop: '정지', restart: '재시작', move: '마이그레이션', snapshot: '스냅샷' },
     screen: 'VNC 콘솔',
     openScreen: '새 탭에서 VNC 콘솔 열기',

@@ -59,6 +59,7 @@ async function gatherLocal(
     system: of(LOCAL.system),
     hardware: of(LOCAL.hardware),
     hypervisor: of(LOCAL.hypervisor),
+    pci: of(LOCAL.pci),
     disk: of(LOCAL.disk),
     interfaces: of(LOCAL.interfaces),
     listeners: of(LOCAL.listeners),

@@ -16,6 +16,8 @@ interface Guest {
   task?: string | undefined;
   host?: string;
   readonly ram?: number;
+  readonly metadata?: object;
+  readonly extraSpecs?: object;
   /** Of a task or a migration. */
   readonly minutes?: number;
   readonly ends?: 'error' | 'broken' | 'never';
@@ -83,12 +85,13 @@ function nova(guests: readonly Guest[], targets: readonly Target[] = [{}]) {
   };
 }
 
-function serverOf({ id, status = 'ACTIVE', task, host = 'cmp1', ram = 1024 }: Guest): object {
+function serverOf({ id, status = 'ACTIVE', task, host = 'cmp1', ram = 1024, metadata, extraSpecs }: Guest): object {
   return {
     id,
     name: id,
     status,
-    flavor: { ram },
+    metadata,
+    flavor: { ram, extra_specs: extraSpecs },
     addresses: {},
     'OS-EXT-SRV-ATTR:host': host,
     'OS-EXT-STS:task_state': task,
@@ -147,6 +150,22 @@ it('shuts down only what failed to migrate, and only when asked', async () => {
   const guests = (): Guest[] => [{ id: 'db', ends: 'error' }, { id: 'web' }];
   expect(await nova(guests()).drain()).toContain('db: its live migration ended with status error');
   expect(await nova(guests()).drain(true)).toBe('1 moved, 1 shut down');
+});
+
+it.each([
+  [{ metadata: { 'hastack-tpm': 'true' } }, 'a TPM'],
+  [{ extraSpecs: { 'hw:tpm_version': '2.0' } }, 'a TPM'],
+  [{ extraSpecs: { 'pci_passthrough:alias': 'gpu:1' } }, 'a PCI device'],
+])('touches nothing while one with %j runs, and shuts it down only when asked', async (pin, what) => {
+  const { acts, desk, drain, plan } = nova([{ id: 'pc', ram: 65_536, ...pin }, { id: 'web' }]);
+  const reason = `pc: it has ${what}, so Nova cannot live-migrate it`;
+  expect(await plan()).toMatchObject({ refusal: null, pinned: [reason] });
+  await expect(
+    new Drains({ ...desk, signal: new AbortController().signal }, desk.clock, cloudCluster()).begin('cmp1'),
+  ).rejects.toThrow(reason);
+  expect([await drain(), acts]).toEqual([expect.stringContaining(reason), []]);
+  expect(await drain(true)).toBe('1 moved, 1 shut down');
+  expect(acts.map((each) => each.replace(/ at .*/, ''))).toEqual(['migrate web', 'stop pc']);
 });
 
 it.each(['RESCUE', 'VERIFY_RESIZE', 'PAUSED'])('shuts nothing down while one in %s must stay', async (status) => {

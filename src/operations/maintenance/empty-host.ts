@@ -25,7 +25,8 @@ export async function emptyHost(desk: CloudDesk, host: string, { stopInstances, 
   const look = await lookAtCloud(desk, host);
   const machine = look.machines.find(({ name }) => name === host);
   if (machine === undefined) return 'it runs none';
-  const { refusal } = movesFrom(host, look);
+  const { refusal, pinned } = movesFrom(host, look);
+  if (pinned.length > 0 && !stopInstances) throw staying(host, pinned.join('; '));
   if (refusal !== null && !stopInstances) throw staying(host, 'the other hosts lack the capacity');
   if (machine.enabled) await desk.loggedIn(async (session) => enableComputeHost(session, machine, OUT_OF_USE));
   const reasons = new Map<string, string | undefined>();

@@ -43,6 +43,8 @@ export interface HostPlan {
   readonly instances: readonly string[];
   /** Why they cannot move. */
   readonly refusal: 'alone' | 'no-room' | null;
+  /** Instances that can only be shut down, each with the reason. */
+  readonly pinned: readonly string[];
   /** Instances that can be neither migrated nor shut down. */
   readonly obstacles: readonly string[];
   /** Hosts whose CPU cannot take its instances, and the remedy. */
@@ -145,11 +147,12 @@ export async function planMaintenance(
       ? { machines: [], instances: [], freeMiB: new Map<string, number>() }
       : await lookAtCloud(desk, hosts.length === 1 ? hosts[0] : undefined);
   return hosts.map((host) => {
-    const { moving, refusal, cpuWarning } = compatibleMoves(cluster, host, look);
+    const { moving, refusal, pinned, cpuWarning } = compatibleMoves(cluster, host, look);
     return {
       host,
       instances: moving.map(({ name }) => name),
       refusal,
+      pinned,
       obstacles: moving.flatMap((each) => obstacleOf(each) ?? []),
       cpuWarning,
       lost: lostWithout(cluster, host),
@@ -165,11 +168,16 @@ function requireNoObstacles(plan: readonly HostPlan[]): void {
 }
 
 function requireRoom(plan: readonly HostPlan[], { stopInstances }: Pick<MaintenanceOptions, 'stopInstances'>): void {
-  const stuck = plan.filter(({ refusal }) => refusal !== null);
-  if (stuck.length === 0 || stopInstances) return;
+  const full = plan.filter(({ refusal }) => refusal !== null).map(({ host }) => host);
+  const reasons = plan.flatMap(({ host, pinned }) => pinned.map((reason) => `${host}: ${reason}`));
+  if (full.length > 0)
+    reasons.push(
+      `instances that run on ${listed(full)} do not fit on the other compute hosts that are up, enabled and have a compatible CPU`,
+    );
+  if (reasons.length === 0 || stopInstances) return;
   throw new HastackError({
     code: 'refused',
-    message: `instances that run on ${listed(stuck.map(({ host }) => host))} do not fit on the other compute hosts that are up, enabled and have a compatible CPU`,
+    message: reasons.join('\n'),
     hint: 'with --stop-instances they are shut down, and start again with their host',
   });
 }

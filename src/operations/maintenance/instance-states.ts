@@ -2,6 +2,7 @@
 // stops only those that are ACTIVE or in ERROR. Whether a guest in ERROR still runs is libvirt's to say (running-guests.ts).
 // Manual: https://docs.openstack.org/api-guide/compute/server_concepts.html#server-status
 import type { CloudInstance } from '../../openstack/instances.ts';
+import { PIN_WORDS } from '../../model/pinned.ts';
 
 const NOT_RUNNING = new Set(['SHUTOFF', 'SUSPENDED', 'SHELVED', 'SHELVED_OFFLOADED', 'SOFT_DELETED', 'DELETED']);
 
@@ -24,4 +25,14 @@ export function obstacleOf(instance: CloudInstance): string | undefined {
   return (
     command && `${name} is in ${status}, where Nova can neither migrate nor stop it (openstack server ${command} ${id})`
   );
+}
+
+/** Why it can be shut down, but not live-migrated. */
+export function pinReason({ pin }: CloudInstance): string | undefined {
+  return pin && `it has ${PIN_WORDS[pin]}, so Nova cannot live-migrate it`;
+}
+
+/** The same with their names, for those that it applies to. */
+export function pinReasons(instances: readonly CloudInstance[]): readonly string[] {
+  return instances.flatMap((each) => (each.pin === undefined ? [] : `${each.name}: ${pinReason(each)}`));
 }

@@ -11,7 +11,7 @@ import { hasEnded, lastLiveMigration } from '../../openstack/migrations.ts';
 import type { Migration } from '../../openstack/migrations.ts';
 import { preferredTargets } from './cpu-targets.ts';
 import { groupTargets } from './group-targets.ts';
-import { isBusy, mustLeave, obstacleOf } from './instance-states.ts';
+import { isBusy, mustLeave, obstacleOf, pinReason } from './instance-states.ts';
 import { POLL_MS } from './moves.ts';
 import type { CloudDesk } from './moves.ts';
 
@@ -106,7 +106,7 @@ async function migrate(
 ): Promise<{ readonly reason?: string; readonly hadNoHost?: boolean }> {
   const before = await settled(desk, moving);
   if (!mustMove(before, host)) return {};
-  const obstacle = before.instance && obstacleOf(before.instance);
+  const obstacle = before.instance && (obstacleOf(before.instance) ?? pinReason(before.instance));
   if (obstacle !== undefined) return { reason: obstacle };
   // A request whose answer was lost may have started the migration all the same.
   const rejection = await desk

@@ -8,7 +8,7 @@ import { freeMemoryMiB } from '../../openstack/free-memory.ts';
 import { actOnInstance, listInstances, listInstancesOn, noteOnInstance } from '../../openstack/instances.ts';
 import type { CloudInstance } from '../../openstack/instances.ts';
 import type { Session } from '../../openstack/session.ts';
-import { isBusy, mustLeave } from './instance-states.ts';
+import { isBusy, mustLeave, pinReasons } from './instance-states.ts';
 
 /** An administrator's log-in that lasts. */
 export interface CloudDesk {
@@ -26,6 +26,8 @@ export interface CloudLook {
 
 export interface Moves {
   readonly moving: readonly CloudInstance[];
+  /** Those of `moving` that can only be shut down, each with the reason. */
+  readonly pinned: readonly string[];
   /** Instances that do not run. */
   readonly staying: readonly CloudInstance[];
   readonly needMiB: number;
@@ -55,9 +57,12 @@ export function movesFrom(host: string, { instances, freeMiB }: CloudLook, exclu
   const free = others.filter(([name]) => !excluded.includes(name)).map(([, each]) => each);
   const moving = leaving(host, instances);
   // A migration that is under way has claimed its memory already.
-  const sizes = moving.filter(({ task }) => task !== 'migrating').map(({ memoryMiB }) => memoryMiB);
+  const sizes = moving
+    .filter(({ task, pin }) => task !== 'migrating' && pin === undefined)
+    .map(({ memoryMiB }) => memoryMiB);
   return {
     moving,
+    pinned: pinReasons(moving),
     staying: instances.filter((each) => each.host === host && !mustLeave(each)),
     needMiB: sum(sizes),
     roomMiB: sum(free),

@@ -83,7 +83,7 @@ export function layoutOf(cluster: Cluster, survey: Survey, { unreachable, stayin
 
 function isMovable(instance: FlavoredInstance): boolean {
   const needsHardware = Object.entries(instance.extraSpecs).some(([key, value]) => HARDWARE.test(`${key}=${value}`));
-  return instance.status === 'ACTIVE' && !isBusy(instance) && !needsHardware;
+  return instance.status === 'ACTIVE' && !isBusy(instance) && !needsHardware && instance.pin === undefined;
 }
 
 /** For an instance, a text for each host: hosts with the same text are alike to it. */

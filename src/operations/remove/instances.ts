@@ -11,9 +11,10 @@ import { listInstancesOn, readInstances } from '../../openstack/instances.ts';
 import type { CloudInstance } from '../../openstack/instances.ts';
 import { compatibleMoves } from '../maintenance/cpu-targets.ts';
 import { emptyHost } from '../maintenance/empty-host.ts';
-import { mustLeave, obstacleOf } from '../maintenance/instance-states.ts';
+import { mustLeave, obstacleOf, pinReason } from '../maintenance/instance-states.ts';
 import { POLL_MS, lookAtCloud, movesFrom } from '../maintenance/moves.ts';
 import type { CloudDesk } from '../maintenance/moves.ts';
+import { pciCardsOn } from '../../model/pci.ts';
 
 /** A cold migration reports no progress, and copies local disks whole: 1 TB at 1 Gbit/s. */
 const COLD_MS = 3 * 3600_000;
@@ -34,13 +35,19 @@ export async function reviewInstances(
   if (isOff && own.length > 0)
     throw refused(`${host} is off and has ${names(own)}`, 'evacuate them (openstack server evacuate), or delete them');
   const open = await desk.loggedIn(async (session) => openMigrations(session, host));
+  const hasCardsElsewhere = pciCardsOn(cluster, host).every(({ hosts }) => hosts.length > 1);
   const obstacles = [
     ...own.flatMap((each) => (isOurs(open, each.id) ? [] : (obstacleOf(each) ?? unmovable(each) ?? []))),
+    ...own.flatMap((each) =>
+      each.pin === 'pci' && !hasCardsElsewhere
+        ? `${each.name} (${each.id}) has a PCI device that no other host has`
+        : [],
+    ),
     ...open.filter(({ migration_type: type }) => isOff || type === 'resize').map(unfinished),
   ];
   if (obstacles.length > 0) throw refused(obstacles.join('\n'), 'agree with the owners on ending that state');
   // Nova reserves the memory of stopped instances too.
-  const asRunning = { ...look, instances: own.map((each) => ({ ...each, status: 'ACTIVE' })) };
+  const asRunning = { ...look, instances: own.map((each) => ({ ...each, status: 'ACTIVE', pin: undefined })) };
   const { refusal, cpuWarning } = compatibleMoves(cluster, host, look);
   if (refusal === null && movesFrom(host, asRunning).refusal === null) return own;
   throw refused(
@@ -58,6 +65,8 @@ function unfinished({ instance_uuid: id, migration_type: type, status }: HostMig
 }
 
 function unmovable(instance: CloudInstance): string | undefined {
+  if (mustLeave(instance) && instance.pin !== undefined)
+    return `${instance.name} (${instance.id}): ${pinReason(instance)}; once stopped, it is migrated cold`;
   if (mustLeave(instance) || instance.status === 'SHUTOFF') return undefined;
   return `${instance.name} (${instance.id}) is ${instance.status}: only running and stopped instances can be migrated`;
 }

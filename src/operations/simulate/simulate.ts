@@ -15,6 +15,7 @@ import type { SimulationOptions } from '../../simulate/simulate.ts';
 import { whatIf } from '../../simulate/what-if.ts';
 import type { CloudFile } from '../../spec/cloud/objects.ts';
 import { plannedRules, predictedFailures } from './predict.ts';
+import { declaredPin } from '../../spec/cloud/pins.ts';
 
 export function simulateCluster(planned: Cluster, options: SimulationOptions): SimulationReport {
   return simulate(predictedFailures(planned, COMPONENTS), options);
@@ -25,10 +26,11 @@ export function declaredInstances(files: readonly CloudFile[]): readonly Declare
   return files
     .flatMap(({ spec }) => [...Object.entries(spec.projects ?? {}), ...Object.entries(spec.courses ?? {})])
     .flatMap(([owner, { instances }]) =>
-      Object.entries(instances ?? {}).map(([name, { volume, properties }]) => ({
+      Object.entries(instances ?? {}).map(([name, { volume, properties, image, flavor }]) => ({
         name: `${owner}/${name}`,
         bootsFromVolume: volume !== undefined,
         metadata: properties ?? {},
+        pin: declaredPin(files, { image, flavor }),
       })),
     );
 }

@@ -195,8 +195,9 @@ function studentCard(view: View, desktop: Desktop): Element {
 }
 
 /** Each of these loses unsaved work, so it asks first. */
-function asking({ app, t }: View, action: 'restart' | 'stop' | 'reset', desktop: Desktop): Element {
-  const { name, projectName, state } = desktop;
+function asking({ app, t }: View, action: 'restart' | 'stop' | 'reset', desktop: Desktop): Child {
+  const { name, projectName, state, hasTpm } = desktop;
+  if (action === 'reset' && hasTpm) return false;
   const isPossible = state === 'running' || state === 'broken' || (state === 'off' && action === 'reset');
   const question = {
     title: t.ask[action](`${name} (${projectName})`),

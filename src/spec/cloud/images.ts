@@ -27,7 +27,10 @@ function sourceOf({ known, file, url, checksum }: ImageSpec): NonNullable<Wanted
 /** Windows for work places uses two sockets at most, whatever it is given. */
 const WINDOWS = { os_type: 'windows', hw_disk_bus: 'scsi', hw_scsi_model: 'virtio-scsi', hw_cpu_max_sockets: '2' };
 
-function propertiesOf({ guest, firmware, agent, properties }: ImageSpec): Readonly<Record<string, string>> {
+const TPM = { os_secure_boot: 'required', hw_tpm_version: '2.0', hw_tpm_model: 'tpm-crb' };
+
+export function propertiesOf(image: ImageSpec): Readonly<Record<string, string>> {
+  const { guest, tpm = false, firmware = tpm ? 'uefi' : undefined, agent, properties } = image;
   const x86 = (properties?.['hw_architecture'] ?? 'x86_64') === 'x86_64';
   return {
     ...(guest === 'windows' ? WINDOWS : {}),
@@ -35,6 +38,7 @@ function propertiesOf({ guest, firmware, agent, properties }: ImageSpec): Readon
     ...(firmware === undefined ? {} : { hw_firmware_type: firmware }),
     // Secure Boot does not work with the default machine type, pc.
     ...(firmware === 'uefi' && x86 ? { hw_machine_type: 'q35' } : {}),
+    ...(tpm ? TPM : {}),
     ...(agent === undefined ? {} : { hw_qemu_guest_agent: agent ? 'yes' : 'no' }),
     ...properties,
   };

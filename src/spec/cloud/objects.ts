@@ -12,6 +12,7 @@ import { balancerObjects } from './balancers.ts';
 import { hasUnreadRoster, studentsOf } from './courses.ts';
 import type { ProjectSpec, Student } from './courses.ts';
 import { imageObject } from './images.ts';
+import { extraSpecsOf } from './pins.ts';
 
 /** `cloud:` of a spec, or a file that it names. */
 export interface CloudFile {
@@ -328,7 +329,7 @@ function sharedObjects(spec: CloudSpec, { projects, edges }: Around): readonly U
       ram: flavor.ram,
       disk: flavor.disk ?? 0,
       swap: flavor.swap ?? 0,
-      properties: sorted(flavor.properties),
+      properties: sorted(extraSpecsOf(flavor)),
       projects: flavor.projects?.map((each) => projects.get(each) ?? keyOf(DEFAULT_DOMAIN, each)).toSorted() ?? null,
     }),
   );

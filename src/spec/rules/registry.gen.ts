@@ -51,6 +51,7 @@ import oidc from './oidc.ts';
 import onTrial from './on-trial.ts';
 import optionWithoutEffect from './option-without-effect.ts';
 import overlappingNetworks from './overlapping-networks.ts';
+import pciCards from './pci-cards.ts';
 import promiseNotKept from './promise-not-kept.ts';
 import protectionOff from './protection-off.ts';
 import quorumDevice from './quorum-device.ts';
@@ -135,6 +136,7 @@ export const SPEC_RULES = [
   onTrial,
   optionWithoutEffect,
   overlappingNetworks,
+  pciCards,
   promiseNotKept,
   protectionOff,
   quorumDevice,
@@ -220,6 +222,7 @@ export type SpecRuleFile =
   | 'on-trial'
   | 'option-without-effect'
   | 'overlapping-networks'
+  | 'pci-cards'
   | 'promise-not-kept'
   | 'protection-off'
   | 'quorum-device'

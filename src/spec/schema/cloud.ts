@@ -63,6 +63,11 @@ const flavor = z
       .describe('Root disk in GB; 0, as when left out: as large as the image, for instances that boot from a volume.')
       .meta({ title: 'a whole number of GB', examples: [20] }),
     swap: value.size.optional().describe('Swap disk.'),
+    devices: z
+      .record(value.cardName, value.count)
+      .optional()
+      .describe('How many cards of services.nova.pci each instance gets. It cannot be live-migrated then.')
+      .meta({ title: 'counts by name', examples: ['{ a100: 1 }'] }),
     properties,
     projects: z
       .array(objectName)
@@ -87,6 +92,7 @@ const image = z
     format: z.enum(['qcow2', 'raw', 'vmdk', 'vhd', 'vhdx', 'vdi', 'iso']).optional().describe('qcow2 unless given.'),
     guest: z.enum(['linux', 'windows']).optional().describe('windows: virtio-scsi, and no more than the two sockets that its clients use.'),
     firmware: z.enum(['bios', 'uefi']).optional().describe('Boot firmware. uefi also selects the machine type q35.'),
+    tpm: value.flag.optional().describe('A TPM 2.0 and UEFI with Secure Boot, as Windows 11 requires. Needs Barbican. Its instances cannot be live-migrated or evacuated.'),
     agent: value.flag.optional().describe('The QEMU guest agent runs in it: snapshots are consistent.'),
     minDisk: z.int().min(0).optional().describe('Minimum root disk in GB.').meta({ title: 'a whole number of GB', examples: [10] }),
     minRam: value.size.optional().describe('Minimum memory.'),

@@ -19,7 +19,10 @@ const UNSUPPORTED: readonly (readonly [path: RegExp, advice: string])[] = [
   ],
   [/^tls\.acme\.(?:dns|challenge|provider|wildcard)/i, 'Only HTTP-01 is supported, not DNS-01. Remove the key.'],
   [/^tls\.acme\.(?:eab|external|kid|hmac)/i, 'External account binding is not supported. Remove the key.'],
-  [/(?:^|\.)(?:v?gpus?|pci|pci[-_]?passthrough)$/i, 'GPU and PCI passthrough are not supported. Remove the key.'],
+  [
+    /(?:^|\.)(?:v?gpus?|pci|pci[-_]?passthrough)$/i,
+    'Whole GPUs and other PCI cards go under services.nova.pci, and in `devices` of a flavor. vGPUs are not supported.',
+  ],
   [
     /^services\.nova\.(?:store|server|nfs)$/,
     'Instance disks are on Ceph or local; NFS is not supported for them. Put volumes on NFS with cinder: { store: nfs, server: ... }, and boot instances from volumes.',

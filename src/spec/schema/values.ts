@@ -130,6 +130,11 @@ export const connections = z
 
 export const flag = z.boolean().meta({ title: 'true or false', examples: [true] });
 
+export const cardName = z
+  .string()
+  .regex(/^[A-Za-z0-9][\w.-]{0,63}$/)
+  .meta({ title: 'a name of letters, digits, dots and dashes', examples: ['a100'] });
+
 /** A reference to something named elsewhere in the spec; rules look it up. */
 export const reference = z
   .string()

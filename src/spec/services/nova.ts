@@ -27,6 +27,27 @@ const aggregate = z
   })
   .meta({ title: 'a host aggregate', examples: ['{ hosts: [cmp1], zone: east }'] });
 
+const pciId = z
+  .string()
+  .regex(/^[0-9a-f]{4}:[0-9a-f]{4}$/)
+  .meta({ title: 'VENDOR:PRODUCT in lower case, as `lspci -nn` shows it', examples: ['"10de:20b5"'] });
+
+const card = z
+  .strictObject({
+    id: pciId.describe('All cards with this id in these hosts are passed through.'),
+    hosts: z
+      .array(value.reference)
+      .describe('Compute hosts that have it.')
+      .meta({ title: 'a list of host names', examples: ['[cmp1, cmp2]'] }),
+    with: z
+      .array(pciId)
+      .optional()
+      .describe("The card's other functions, such as its audio device. Neither host nor guest uses them.")
+      .meta({ title: 'a list of ids', examples: ['["10de:1aef"]'] }),
+    sriov: value.flag.optional().describe('The card supports SR-IOV. It is still passed through whole.'),
+  })
+  .meta({ title: 'a kind of card', examples: ['{ id: "10de:20b5", hosts: [cmp1] }'] });
+
 const MANUAL = 'https://docs.openstack.org/nova/2025.1/configuration/config.html';
 
 export default service({
@@ -68,6 +89,11 @@ export default service({
       .optional()
       .describe('Groups of compute hosts by name; one with a zone is an availability zone. Others are left alone.')
       .meta({ title: 'host aggregates by name', examples: ['{ east: { hosts: [cmp1, cmp2], zone: east } }'] }),
+    pci: z
+      .record(value.cardName, card)
+      .optional()
+      .describe('GPUs and other PCI cards to pass through, by the name that flavors use under `devices`.')
+      .meta({ title: 'cards by name', examples: ['{ a100: { id: "10de:20b5", hosts: [cmp1], sriov: true } }'] }),
   },
   profiles: [
     ...WORKERS,

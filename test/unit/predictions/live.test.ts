@@ -92,6 +92,12 @@ it('leaves paused instances and those that opted out', async () => {
   expect((await predict()).srv1).toEqual(['not-evacuable 1', 'opted-out 4']);
 });
 
+it('leaves an instance with a TPM', async () => {
+  const { edit, predict } = await cloudOn('bond-vlans.yaml');
+  edit(1, { metadata: { 'hastack-tpm': 'true' } });
+  expect((await predict()).srv1).toEqual(['tpm 1', 'reboots 4']);
+});
+
 it('takes the state of fencing from Pacemaker', async () => {
   const { predict } = await cloudOn('bond-vlans.yaml');
   const fencing = { ready: true, lacks: [], last: null };

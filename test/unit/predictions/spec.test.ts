@@ -188,6 +188,21 @@ it('names the instances of the spec, as text', async () => {
   expect(simulationHtml(report)).not.toContain('<b>web');
 });
 
+it('names the instances with a TPM or a card', async () => {
+  const instances =
+    'pc: { image: pc, flavor: small, networks: [lan] }, ml: { image: linux, flavor: gpu, networks: [lan] }';
+  const kinds =
+    'images: { pc: { known: debian-13, tpm: true } }, flavors: { gpu: { vcpus: 1, ram: 1G, devices: { t4: 1 } } }';
+  const { report } = await simulated(
+    'bond-vlans',
+    append(`cloud: { ${kinds}, projects: { lab: { instances: { ${instances} } } } }`),
+  );
+  expect(report.instances.filter(({ declared }) => declared.length > 0)).toMatchObject([
+    { outcome: 'tpm', declared: ['lab/pc'] },
+    { outcome: 'pci-device', declared: ['lab/ml'] },
+  ]);
+});
+
 it('predicts no north-south traffic without an external network', async () => {
   const { report } = await simulated('bond-vlans', [/ {2}external:[^}]*\}\n/, '']);
   expect(report.capabilities).not.toContain('north-south');

@@ -160,7 +160,7 @@ it.each([
   ['a domain file', GOOD.replace('keystone.conf', 'keystone.campus.conf'), /under services\.keystone\.ldap/],
   ['ACME', `${GOOD}tls: { public: { acme: true } }`, /ACME.* tls: { acme:/],
   ['DNS-01', `${GOOD}tls: { acme: { acceptTerms: true, dns: route53 } }`, /not DNS-01/],
-  ['GPUs', GOOD.replace('ctl1: {', 'ctl1: { gpus: 2,'), /GPU.* not supported/],
+  ['GPUs', GOOD.replace('ctl1: {', 'ctl1: { gpus: 2,'), /GPUs .* under services\.nova\.pci/],
   ['instances on NFS', GOOD.replace('services:', 'services:\n  nova: { server: "a:/b" }'), /Put volumes on NFS/],
   ['deep nesting', `a: ${'['.repeat(20_000)}`, /nested too deeply/],
   ['a large file', `${GOOD}#${'x'.repeat(4 * 1024 * 1024)}`, /4 MiB.*cloud\.files/],

@@ -1,4 +1,4 @@
-// What `check` says about `services.keystone.oidc`, `services.barbican` and the files that they name.
+// What `check` says about `services.keystone.oidc`, `services.barbican`, TPMs, PCI cards and the files that they name.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
@@ -9,6 +9,8 @@ import { checkSpec } from '../../../src/spec/check.ts';
 import { SAMPLE_LDAP } from '../../support/sample-ldap.ts';
 
 const OIDC = { domain: 'campus', issuer: 'https://login.example.org', clientId: 'cloud', clientSecret: 'oidc.secret' };
+
+const CARD = { id: '10de:20b5', hosts: ['cmp1'] };
 
 function checked(services: Readonly<Record<string, unknown>>) {
   const spec = parseDocument(readFileSync('examples/five-servers.yaml', 'utf8'));
@@ -47,6 +49,16 @@ it.each([
     rule: 'encrypted-volumes',
     services: { barbican: true, cinder: { backends: { encrypted: { deviceClass: 'ssd' } } } },
     says: /^barbican: .* both named encrypted/,
+  },
+  {
+    rule: 'pci-cards',
+    services: { nova: { pci: { gpu: { ...CARD, hosts: ['nobody'] } } } },
+    says: /^- nobody => .* no compute host/,
+  },
+  {
+    rule: 'pci-cards',
+    services: { nova: { pci: { a: CARD, b: { ...CARD, hosts: [] } } } },
+    says: /^id: .* the same id/,
   },
 ])('refuses a combination by $rule: $says', ({ rule, services, says }) => {
   expect(refusals(services)).toEqual([expect.stringMatching(says)]);

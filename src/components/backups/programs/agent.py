@@ -18,6 +18,7 @@ from export import send_nbd
 from guests import Guest, has_backup_job, undo
 from room import room_for
 from settings import Failure, HostSettings, Json, read_host_settings, run
+from tpm import describe_tpm, restore_tpm, saved_tpm
 from variables import saved_variables, stage_variables
 
 UUID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -43,7 +44,7 @@ def hold(host: HostSettings, request: Json) -> None:
     take_normal_priority()
     guest = Guest(host, request["instance"])
     found: list[Json] = [{**disk, "layer": f"{request['backup']}.{n}"} for n, disk in enumerate(guest.disks())]
-    contents: Json = {"disks": found, "variables": saved_variables(guest)}
+    contents: Json = {"disks": found, "variables": saved_variables(guest), "tpm": saved_tpm(guest)}
     pools = [*host.disk_pools, *host.volume_pools().values()]
     if all(disk["protocol"] == "rbd" and disk["path"].split("/")[0] in pools for disk in found):
         ceph = Ceph(host)
@@ -126,6 +127,11 @@ def rekey(host: HostSettings, request: Json) -> None:
     answer(True)
 
 
+def give_tpm(host: HostSettings, request: Json) -> None:
+    restore_tpm(Guest(host, request["instance"]), **json.load(sys.stdin))
+    answer(True)
+
+
 def life(host: HostSettings, request: Json) -> None:
     """Only an operating system gives these signs. Firmware can send DHCP requests and answer pings."""
     if Guest(host, request["instance"]).has_agent():
@@ -153,7 +159,8 @@ VERBS: dict[str, Callable[[HostSettings, Json], object]] = {
     "hold": hold, "export-job": export_job, "export": export, "write": write, "life": life, "part": part,
     "disks": lambda host, request: answer(Guest(host, request["instance"]).disks()),
     "stage": lambda host, request: answer(stage_variables(Guest(host, request["instance"]), sys.stdin.read())),
-    "rekey": rekey,
+    "rekey": rekey, "give-tpm": give_tpm,
+    "tpm": lambda host, request: answer(describe_tpm(Guest(host, request["instance"]))),
     "find": lambda host, request: answer(bool(place(host, request))),
     "room": lambda host, request: answer(room_for(host, place(host, request).path)),
 }

@@ -47,7 +47,7 @@ def take_inventory(cloud: Cloud, patterns: list[str]) -> Inventory:
     gaps = [unfinished(cloud, each) or instance_gap(each, every_volume) or encryption_gap(cloud, each, every_volume)
             or error_gap(cloud, each) for each in servers]
     subjects = [Subject("instance", each["id"], each["name"], projects[each["tenant_id"]], gap,
-                        provable=not gap and not declines(each, PROOF_PROJECT))
+                        provable=not gap and not declines(each, PROOF_PROJECT) and not has_card(each))
                 for each, gap in zip(servers, gaps)]
     included = {volume for server, subject in zip(servers, subjects) if not subject.not_covered
                 for volume in attached(server)}
@@ -76,6 +76,11 @@ def attached(server: Json) -> dict[str, Json]:
 
 def declines(server: Json, name: str) -> bool:
     return str(server["metadata"].get(name)).lower() == "false"
+
+
+def has_card(server: Json) -> bool:
+    """Its proof would take a PCI card away from the users."""
+    return "pci_passthrough:alias" in server.get("flavor", {}).get("extra_specs", {})
 
 
 def is_stopped(server: Json) -> bool:

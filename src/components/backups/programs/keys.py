@@ -1,5 +1,5 @@
-"""The keys of encrypted volumes and images, in Barbican. A manifest holds a key in hexadecimal, which is also the LUKS
-passphrase (cinder/volume/drivers/rbd.py). So a backup needs neither Barbican's database nor its master key.
+"""The keys of encrypted volumes, images and TPMs, in Barbican. A manifest holds a key in hexadecimal, which is also the
+LUKS passphrase (cinder/volume/drivers/rbd.py). So a backup needs neither Barbican's database nor its master key.
 """
 import base64
 from urllib.parse import quote

@@ -14,7 +14,7 @@ from catalog import Catalog
 from cloud import STORES, Cloud, Refused, stored
 from disks import GIB
 from inventory import UNFINISHED
-from keys import encrypted_type, read_key
+from keys import encrypted_type, read_key, require_barbican
 from records import Records
 from settings import Failure, Json, log, until
 from surroundings import blank_image, flavor_for, groups_for
@@ -137,7 +137,9 @@ class Restorer:
 
     def instance(self, name: str, ports: list[str], suffix: str) -> Json:
         """Leaves it stopped and locked. `suffix` is for the names of its volumes."""
-        disks = self.manifest["disks"]
+        disks, tpm = self.manifest["disks"], self.manifest.get("tpm")
+        if tpm:
+            require_barbican(self.admin)
         volumes = [disk["volume"] and self.empty_volume(disk, (disk["volume"]["name"] or "") + suffix)
                    for disk in disks]
         path = f"/servers/{self.empty_server(name, ports, volumes)}"
@@ -153,6 +155,8 @@ class Restorer:
         if variables := self.manifest.get("uefiVariables"):
             if not self.agents.give(server["OS-EXT-SRV-ATTR:host"], "stage", {"instance": server["id"]}, variables):
                 log("left out the UEFI variables: the new instance has other firmware")
+        if tpm:
+            self.fill_tpm(tpm, server)
         if state_of(self.admin.show("compute", path)) != state_of(server):
             raise Failure("the new instance was changed while its disks were written")
         return server
@@ -229,6 +233,14 @@ class Restorer:
         if "key" in disk["volume"]:
             keys = {"old": disk["volume"]["key"], "new": read_key(self.admin, made["encryption_key_id"])}
             self.agents.give(host, "rekey", place, json.dumps(keys))
+
+    def fill_tpm(self, saved: Json, server: Json) -> None:
+        host, request = server["OS-EXT-SRV-ATTR:host"], {"instance": server["id"]}
+        made = self.agents.ask(host, "tpm", request)
+        if not made or made["version"] != saved["version"]:
+            raise Failure(f"the backup has a TPM {saved['version']}, and the new instance has not")
+        new_key = read_key(self.admin, made["secret"])
+        self.agents.give(host, "give-tpm", request, json.dumps({"saved": saved, "new_key": new_key}))
 
     def fill(self, disk: Json, host: str, request: Json) -> None:
         name = disk["volume"] and (disk["volume"]["name"] or disk["volume"]["id"]) or disk["role"]

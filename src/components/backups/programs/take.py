@@ -13,6 +13,7 @@ from ceph import PREFIX, Ceph, clone_of
 from cloud import Cloud, Refused, stored
 from disks import GIB
 from inventory import DETACHED, Subject, attached, describe_server, describe_volume, is_stopped
+from keys import read_key
 from repository import Watch
 from settings import Failure, Json
 
@@ -68,6 +69,8 @@ class Taker:
                 raise Failure("Nova and libvirt disagree about its volumes")
             if held["method"] != "ceph" and any(each["encrypted"] for each in volumes.values()):
                 raise Failure("it has an encrypted volume, and a disk outside Ceph")
+            if tpm := held.get("tpm"):
+                tpm["key"] = read_key(self.cloud, tpm.pop("secret"))
 
             def watch() -> None:
                 is_held()
@@ -92,7 +95,8 @@ class Taker:
         # A suspended guest has not unmounted anything.
         consistency = "crash" if server["status"] == "SUSPENDED" else held["consistency"]
         return {"consistency": consistency, "note": held.get("note"), "heldSeconds": held.get("heldSeconds"),
-                "disks": disks, "server": described, "uefiVariables": held["variables"]}
+                "disks": disks, "server": described, "uefiVariables": held["variables"],
+                **({"tpm": tpm} if tpm else {})}
 
     def volume(self, uuid: str) -> Json:
         volume = self.cloud.show("volumev3", f"/volumes/{uuid}")

@@ -23,6 +23,8 @@ def why_unprotected(server: Server, job: Job | None, settings: Settings) -> str:
         return "its owner says so (HA_Enabled)"
     if server.name.startswith("amphora-"):
         return "Octavia replaces it"
+    if "hastack-tpm" in server.metadata or "hw:tpm_version" in server.flavor.get("extra_specs", {}):
+        return "its TPM is on the lost host"
     is_leftover = job is not None and server.task.startswith("rebuild")
     # An instance that was migrating may be running on its destination.
     if server.task and not server.task.startswith(HARMLESS_TASKS) and not is_leftover:

@@ -405,6 +405,7 @@ class Instances(Scenario):
     def test_unprotected_instances_stay(self) -> None:
         self.start(
             Instance("vm", "a", task="rebooting_hard"), Instance("no", "a", metadata={"HA_Enabled": "False"}),
+            Instance("pc", "a", metadata={"hastack-tpm": "true"}),
             Instance("amphora-1", "a"), Instance("paused", "a", state="paused"), Instance("mv", "a", task="migrating"),
             Instance("broken", "a", state="error", power=NO_STATE),
         )
@@ -412,6 +413,7 @@ class Instances(Scenario):
         self.until(self.is_evacuated)
         self.assertEqual(self.left(), {
             "no": "its owner says so (HA_Enabled)", "amphora-1": "Octavia replaces it", "broken": "it did not run",
+            "pc": "its TPM is on the lost host",
             "paused": "Nova cannot start an instance elsewhere that is PAUSED",
             "mv": "Nova was at work on it: migrating",
         })

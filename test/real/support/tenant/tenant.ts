@@ -121,3 +121,14 @@ async function startWriters({ lab, state }: Context): Promise<void> {
     state.writers[name] = writer;
   }
 }
+
+/** What to move in without, to get only the instance that boots from an encrypted volume. */
+export const SEALED_ONLY = [
+  'shared-image',
+  'root',
+  'data',
+  'archive',
+  'volume-snapshot',
+  'backup',
+  'server-snapshot',
+].concat(['from-image', 'from-volume'].flatMap((name) => [name, `${name}-port`, `${name}-ip`]));
