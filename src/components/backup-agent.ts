@@ -43,8 +43,16 @@ function resources(ctx: HostContext): readonly Resource[] {
     directory({ path: CONFIG, mode: '0700' }),
     ...Object.entries(AGENT_MODULES).map(([name, content]) => file({ path: `${PROGRAMS}/${name}.py`, content })),
     ...agentFiles(ctx),
-    ...(ctx.host.roles.includes('compute')
-      ? [file({ path: `/etc/libvirt/hooks/qemu.d/${NAME}`, content: uefiHook, mode: '0755' })]
+    // libvirtd looks for hooks only when it starts: 11.3 ignores a reload.
+    ...(ctx.members('nova-compute').some(({ name }) => name === ctx.host.name)
+      ? [
+          file({
+            path: `/etc/libvirt/hooks/qemu.d/${NAME}`,
+            content: uefiHook,
+            mode: '0755',
+            notifies: ['unit:libvirtd'],
+          }),
+        ]
       : []),
     file({ path: `${CONFIG}/host_key`, content: hostKey(ctx, ctx.host.name).privateKey, mode: '0600', secret: true }),
     file({ path: `${CONFIG}/authorized_keys`, content: allowed }),

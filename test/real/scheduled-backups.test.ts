@@ -113,11 +113,11 @@ describe.skipIf(TWINS === undefined)('scheduled backups', { timeout: 25 * MINUTE
     await layersAfterRun(2);
     const made = (await job('restore', '--instance', id)).restored?.[0]?.id;
     expect(await checksum(`vms/${made}_disk`)).toBe(await checksum(`vms/${id}_disk`));
-    const staged = `/var/lib/nova/instances/${made}/restored-uefi-variables`;
+    const staged = `"$(virsh dumpxml ${made} --xpath '//nvram/text()').restored"`;
     await on('srv2', `cmp ${staged} "$(virsh dumpxml ${id} --xpath '//nvram/text()')"`);
     await tenant.run('server start firm-restored');
     await tenant.wait('server show firm-restored', 'ACTIVE');
-    // The hook removes it only when it is in place.
+    // The hook moves it into place.
     await on('srv2', `[ ! -e ${staged} ]`);
     await tenant.run('server rebuild --image uefi firm');
     await tenant.wait('server show firm', 'SHUTOFF');

@@ -14,6 +14,7 @@ import { BOOT_ID_FILE, inGuest } from './support/tenant/records.ts';
 import { loadState } from './support/tenant/state.ts';
 import { SEALED_ONLY, moveIn, tenantClient } from './support/tenant/tenant.ts';
 import { ROOT } from './support/test-cloud.ts';
+import { soon } from './support/twin-cloud.ts';
 
 type Rows = readonly Readonly<Record<string, string>>[];
 
@@ -95,8 +96,19 @@ describe.skipIf(TWINS === undefined)('a guest with a TPM', { timeout: 30 * MINUT
     await unseals();
   });
 
-  it('step 6: keeps its TPM in a cold migration that is reverted, and in one that is confirmed', async () => {
+  it('step 6: keeps its TPM in cold migrations that fail, are reverted and are confirmed', async () => {
     const [host, id] = [await hostOf(), String((await tenant.json(SHOW))['id'])];
+    await tenant.run('server stop trusted');
+    await tenant.wait(SHOW, 'SHUTOFF');
+    // Nova has moved the state out of libvirt's directory when it copies it.
+    await on(host, 'mv /usr/bin/scp /usr/bin/scp.away');
+    try {
+      await admin.run(`server migrate ${id}`);
+      await soon('the migration has failed', async () => expect(await admin.run(`server migration list --server ${id}`)).toContain('error')); // prettier-ignore
+    } finally {
+      await on(host, 'mv /usr/bin/scp.away /usr/bin/scp');
+    }
+    await admin.run(`server set --state active ${id}`);
     await tenant.run('server stop trusted');
     await tenant.wait(SHOW, 'SHUTOFF');
     for (const end of ['revert', 'confirm']) {

@@ -40,9 +40,9 @@ def has_tpm(guest: Any) -> bool:
 def patch_guest(module: Any) -> None:
     delete = module.Guest.delete_configuration
 
-    def keep_variables(guest: Any) -> None:
+    def keep_variables(guest: Any, **keep: bool) -> None:
         if not has_tpm(guest):
-            delete(guest)
+            delete(guest, **keep)
             return
         libvirt = module.libvirt
         guest._domain.undefineFlags(libvirt.VIR_DOMAIN_UNDEFINE_MANAGED_SAVE | libvirt.VIR_DOMAIN_UNDEFINE_KEEP_NVRAM)
@@ -77,9 +77,9 @@ def patch_utils(module: Any) -> None:
 
 
 def patch_driver(module: Any) -> None:
-    undefine, create = module.LibvirtDriver._undefine_domain, module.LibvirtDriver._create_guest
+    undefine = module.LibvirtDriver._undefine_domain
 
-    def undefine_domain(driver: Any, instance: Any) -> None:
+    def undefine_domain(driver: Any, instance: Any, **keep: bool) -> None:
         """The state goes only with its key, or when another host has it."""
         if SECRET not in instance.system_metadata or instance.host != module.CONF.host:
             with suppress(module.exception.InstanceNotFound):
@@ -87,17 +87,21 @@ def patch_driver(module: Any) -> None:
                     guest._domain.undefineFlags(module.libvirt.VIR_DOMAIN_UNDEFINE_MANAGED_SAVE
                                                 | module.libvirt.VIR_DOMAIN_UNDEFINE_NVRAM)
             remove_state(instance.uuid)
-        undefine(driver, instance)
+        undefine(driver, instance, **keep)
 
-    def create_guest(driver: Any, context: Any, xml: str, instance: Any, *args: object, **kwargs: object) -> Any:
-        """A failed migration leaves the state in the instance's directory, and libvirt would make a blank one."""
-        moved = f"{module.libvirt_utils.get_instance_path(instance)}/swtpm/{instance.uuid}"
-        if os.path.exists(moved):
-            module.libvirt_utils.restore_vtpm_dir(moved)
-        return create(driver, context, xml, instance, *args, **kwargs)
+    def with_state_in_place(method: Any) -> Any:
+        """A failed migration leaves it in the instance's directory, which a start or the next migration removes."""
+        def wrapper(driver: Any, context: Any, instance: Any, *args: object, **kwargs: object) -> Any:
+            moved = f"{module.libvirt_utils.get_instance_path(instance)}/swtpm/{instance.uuid}"
+            if os.path.exists(moved):
+                module.libvirt_utils.restore_vtpm_dir(moved)
+            return method(driver, context, instance, *args, **kwargs)
+
+        return wrapper
 
     module.LibvirtDriver._undefine_domain = undefine_domain
-    module.LibvirtDriver._create_guest = create_guest
+    for name in ("_cleanup", "migrate_disk_and_power_off"):
+        setattr(module.LibvirtDriver, name, with_state_in_place(getattr(module.LibvirtDriver, name)))
 
 
 def as_nova() -> Any:

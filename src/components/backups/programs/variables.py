@@ -1,8 +1,8 @@
 """A guest's UEFI variables, which libvirt keeps in an NVRAM file. A manifest holds it compressed, in base64.
 
 Nova before 31.3.0 deletes that file at every start: power_on() calls _hard_reboot(), which undefines the domain with
-VIR_DOMAIN_UNDEFINE_NVRAM. So a restore leaves it in the instance's directory, and uefi-hook.sh moves it into place
-between that and the start of QEMU.
+VIR_DOMAIN_UNDEFINE_NVRAM. With Ceph it empties the instance's directory too. So a restore leaves a copy beside that
+file, and uefi-hook.sh moves it into place just before the start of QEMU.
 """
 import base64
 import os
@@ -10,9 +10,6 @@ import zlib
 from pathlib import Path
 
 from guests import Guest
-from settings import run
-
-STAGED = "restored-uefi-variables"
 
 
 def file_of(guest: Guest) -> Path | None:
@@ -31,10 +28,8 @@ def stage_variables(guest: Guest, saved: str) -> bool:
     content, path = zlib.decompress(base64.b64decode(saved)), file_of(guest)
     if not path or path.stat().st_size != len(content):
         return False
-    with open(os.open(guest.directory() / STAGED, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
+    with open(os.open(f"{path}.restored", os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
         file.write(content)
         file.flush()
         os.fsync(file.fileno())
-    # It looks for hooks only when it starts or reloads.
-    run("systemctl", "reload", "libvirtd")
     return True

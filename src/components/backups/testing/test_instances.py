@@ -221,9 +221,9 @@ class StatesTest(Instances):
         nvram.write_bytes(variables := random.randbytes(528 << 10))
         self.instance("ACTIVE", [])
         saved = self.backed_up()["uefiVariables"]
-        # Like `apply`, after libvirtd has started.
         Path("/etc/libvirt/hooks/qemu.d").mkdir(parents=True, exist_ok=True)
         Path(shutil.copy(Path(__file__).parents[1] / "uefi-hook.sh", "/etc/libvirt/hooks/qemu.d")).chmod(0o755)
+        run("systemctl", "restart", "libvirtd")
         for template, fits in (("other", False), ("template", True)):
             self.boot(devices, firmware % template)
             virsh("destroy", self.uuid)
