@@ -223,7 +223,7 @@ class StatesTest(Instances):
         saved = self.backed_up()["uefiVariables"]
         Path("/etc/libvirt/hooks/qemu.d").mkdir(parents=True, exist_ok=True)
         Path(shutil.copy(Path(__file__).parents[1] / "uefi-hook.sh", "/etc/libvirt/hooks/qemu.d")).chmod(0o755)
-        run("systemctl", "restart", "libvirtd")
+        run("systemctl", "reload", "libvirtd")
         for template, fits in (("other", False), ("template", True)):
             self.boot(devices, firmware % template)
             virsh("destroy", self.uuid)
