@@ -92,7 +92,7 @@ describe.skipIf(TWINS === undefined)('a guest with a TPM', { timeout: 30 * MINUT
     expect(await left()).toMatch(/^tpm2\nvTPM secret/);
     await admin.run(`server delete --wait ${String(id)}`);
     expect(await left()).toBe('');
-    await job('restore', '--instance', 'trusted');
+    await job('restore', '--instance', String(id));
     await unseals();
   });
 
