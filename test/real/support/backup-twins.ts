@@ -22,6 +22,7 @@ export async function shown(...words: readonly string[]): Promise<string> {
     stream?.on('data', (text: string) => process.stdout.write(text));
   const { stdout } = await running.catch((failure: Error & { readonly code: number; readonly stdout: string }) => {
     if (failure.code === 1 && words.includes('--json')) return failure;
+    failure.message += failure.stdout.slice(-2000);
     throw failure;
   });
   return stdout;
