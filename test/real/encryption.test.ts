@@ -8,7 +8,7 @@ import { parseDocument } from 'yaml';
 import { NAME } from '../../src/components/backups/layout.ts';
 import type { Lab } from '../../src/lab/context.ts';
 import { openSession } from '../../src/openstack/session.ts';
-import { STORE, TIMER, backupStatus, copy, failureOf, job, serveRepository, shown } from './support/backup-twins.ts';
+import { STORE, TIMER, backupStatus, copy, job, serveRepository, shown } from './support/backup-twins.ts';
 import { MINUTES, say } from './support/lab-tools.ts';
 import { SPEC, TWINS, hastack, healthy, json, on } from './support/running-twins.ts';
 import { labOf, stockClient } from './support/stock-client.ts';
@@ -153,7 +153,9 @@ describe.skipIf(TWINS === undefined)('a new cloud with the old repository', { ti
     await shown('apply', '--lab', '--yes');
     await serveRepository();
     await copy('in', STORE, KEPT);
-    expect(await failureOf('restore', '--volume', 'sealed')).toContain('this cloud has no Barbican');
+    expect(await shown('backups', 'restore', '--volume', 'sealed', '--lab', '--json')).toContain(
+      'this cloud has no Barbican',
+    );
     spec.setIn(['services', 'barbican'], { volumeType: 'luks' });
     await writeFile(SPEC, spec.toString());
     await shown('apply', '--lab', '--yes');
