@@ -58,6 +58,7 @@ const BUILDS_ON = {
   restore: ['backup'],
   adopt: ['backup', 'restore'],
   rotate: ['apply', 'maintenance'],
+  upgrade: ['apply', 'backup', 'cloud', 'maintenance', 'restore', 'verify'],
   status: ['cloud', 'maintenance', 'monitoring'],
 };
 

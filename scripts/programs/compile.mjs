@@ -10,7 +10,7 @@ const MODULES = resolve(import.meta.dirname, '../../build/programs');
 
 export function compilePrograms() {
   const names = [];
-  for (const file of filesIn(SOURCES, /\.(?:py|sh|pl|awk|erl|js|c|cfg)$/)) {
+  for (const file of filesIn(SOURCES, /\.(?:py|sh|pl|awk|erl|js|c|cfg|asc)$/)) {
     if (/(?:^|\/)(?:testing|__golden__)\//.test(file)) continue;
     const name = file.replace(/^components\//, '');
     const text = readFileSync(join(SOURCES, file), 'utf8');

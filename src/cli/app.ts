@@ -44,6 +44,7 @@ import { simulateCommand } from './simulate.ts';
 import { statusCommand } from './status.ts';
 import { usageCommand } from './usage.ts';
 import { verifyCommand } from './verify.ts';
+import { upgradeCommand } from './upgrade.ts';
 
 export interface AppSettings {
   readonly color: boolean;
@@ -79,6 +80,7 @@ const GROUPS = {
     serve: serveCommand,
     verify: verifyCommand,
     maintenance: maintenanceCommand,
+    upgrade: upgradeCommand,
     rebalance: rebalanceCommand,
     restart: restartCommand,
     rotate: rotateCommand,

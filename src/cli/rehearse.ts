@@ -58,7 +58,10 @@ async function rehearse(call: Call<RehearseFlags>, spec: string): Promise<number
   const output = await eventOutput(call);
   let hint = '';
   try {
-    const [{ openTwins }, { imageContents }] = await Promise.all([import('./lab/twins.ts'), import('./lab/up.ts')]);
+    const [{ openTwins }, { imageContents, needsBareTwins }] = await Promise.all([
+      import('./lab/twins.ts'),
+      import('./lab/up.ts'),
+    ]);
     const { cluster, options } = await openTwins(call, spec, 'rehearse');
     const { rehearseFlow } = await import('../operations/rehearse/flow.ts');
     const { signal, ...lab } = options;
@@ -67,7 +70,7 @@ async function rehearse(call: Call<RehearseFlags>, spec: string): Promise<number
       lab: {
         ...lab,
         ...(await imageContents(cluster)),
-        bare: flags.bare ?? false,
+        bare: flags.bare ?? needsBareTwins(cluster),
         onProgress: ({ stage, host, message }) =>
           output.emit({ event: 'note', message: `${stage}: ${message}`, ...(host === undefined ? {} : { host }) }),
         ...(signal === undefined ? {} : { signal }),

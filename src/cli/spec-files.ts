@@ -11,6 +11,8 @@ import { readSanFiles, sanFileReadings } from './san-files.ts';
 import type { World } from './world.ts';
 import { OIDC_CA_KEY, OIDC_SECRET_KEY, readOidcSecret, withOidcFiles } from './oidc-files.ts';
 
+const ARCHIVE_KEY = 'apt.openstack.key';
+
 const ACME_CA_KEY = 'tls.acme.ca';
 
 /** The cluster with what its files say, but for secrets: these come beside it. */
@@ -30,9 +32,11 @@ export async function withSpecFiles(
     | 'sanSecrets'
   >
 > {
+  const withKey = async <T extends { readonly key?: string }>(source: T, name: string): Promise<T> =>
+    source.key === undefined ? source : { ...source, key: await readAptKey(source.key, world, name) };
   const { apt } = cluster;
-  const key = apt.key === undefined ? undefined : await readAptKey(apt.key, world);
-  const keyed = key === undefined ? cluster : { ...cluster, apt: { ...apt, key } };
+  const openstack = apt.openstack && { openstack: await withKey(apt.openstack, ARCHIVE_KEY) };
+  const keyed = { ...cluster, apt: { ...(await withKey(apt, 'apt.key')), ...openstack } };
   const read = {
     ...(await withCephFiles(await withAcmeCa(keyed, world), world)),
     ...(await readMailPassword(cluster, world)),
@@ -61,7 +65,8 @@ export async function specFileFindings(
   );
   const keyOf = (file?: string): string => named.find((each) => each[1] === file)?.[0] ?? 'tls.public';
   if (faults.flat().length === 0) faults.push(await faultOf(readPublicCertificate(cluster, world), keyOf));
-  if (apt.key !== undefined) faults.push(await faultOf(readAptKey(apt.key, world), () => 'apt.key'));
+  for (const [name, key] of Object.entries({ 'apt.key': apt.key, [ARCHIVE_KEY]: apt.openstack?.key }))
+    if (key !== undefined) faults.push(await faultOf(readAptKey(key, world, name), () => name));
   if (ldap !== undefined) faults.push(await faultOf(readLdapPassword(ldap, world), () => LDAP_PASSWORD_KEY));
   if (ldap?.ca !== undefined) faults.push(await faultOf(readCa(ldap.ca.file, world), () => LDAP_CA_KEY));
   if (oidc !== undefined) faults.push(await faultOf(readOidcSecret(oidc, world), () => OIDC_SECRET_KEY));
@@ -160,14 +165,14 @@ async function readMailPassword(
   return { mailPassword: (await readNamed(world, file, 'services.monitoring.mail.password')).trim() };
 }
 
-async function readAptKey(file: string, world: Pick<World, 'files'>): Promise<string> {
-  const text = await readNamed(world, file, 'apt.key');
+async function readAptKey(file: string, world: Pick<World, 'files'>, name: string): Promise<string> {
+  const text = await readNamed(world, file, name);
   if (text.includes('-----BEGIN PGP PUBLIC KEY BLOCK-----')) return `${text.trim()}\n`;
   throw new HastackError({
     code: 'spec-invalid',
     at: { file },
     message: 'this is no armored OpenPGP public key',
-    hint: `apt.key wants text that begins with BEGIN PGP PUBLIC KEY BLOCK; a keyring becomes that with: gpg --no-default-keyring --keyring ./FILE --export --armor`,
+    hint: `${name} wants text that begins with BEGIN PGP PUBLIC KEY BLOCK; a keyring becomes that with: gpg --no-default-keyring --keyring ./FILE --export --armor`,
   });
 }
 

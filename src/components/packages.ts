@@ -4,6 +4,7 @@ import { component } from '../model/component.ts';
 import type { Component, HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { packages } from '../resources/packages.ts';
+import { openstackArchive } from './apt/openstack-archive.ts';
 
 /** What the hosts' components want; filled in by run/desired.ts, which knows all components. */
 export interface PackageDemand {
@@ -22,14 +23,15 @@ export function packagesComponent(demandOf: (host: string) => PackageDemand): Co
     title: 'Debian packages',
     roles: ['control', 'network', 'compute', 'storage', 'balancer', 'database', 'messaging', 'arbiter'],
     after: ['apt'],
-    steps: [{ on: 'each', resources: (ctx: HostContext) => install(demandOf(ctx.host.name)) }],
+    steps: [{ on: 'each', resources: (ctx: HostContext) => install(ctx, demandOf(ctx.host.name)) }],
     failure: () => ({ needs: { kind: 'at-least', count: 0 }, interruption: {} }),
   });
 }
 
-function install(demand: PackageDemand): readonly Resource[] {
+function install({ cluster, host }: HostContext, demand: PackageDemand): readonly Resource[] {
   return [
     ...demand.before,
+    ...openstackArchive(cluster, host.name, demand.names),
     packages({ names: [...COMMON_PACKAGES, ...demand.names], maskUnits: [...COMMON_UNITS, ...demand.units] }),
   ];
 }

@@ -52,6 +52,8 @@ export interface BackupScratch {
   check(target: RestoreTarget): Script;
   /** Prints the rows of an SQL statement, unescaped. */
   query(target: RestoreTarget, sql: string): Script;
+  /** Of its server, quoted for a shell. */
+  socket(target: RestoreTarget): string;
   remove(target: RestoreTarget): Script;
 }
 

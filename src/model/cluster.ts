@@ -139,6 +139,15 @@ export interface AptOptions {
   readonly proxy?: string;
   /** Armored key that signs the mirror, when it is not Debian's: its path; its text once files were read (cli/spec-files.ts). */
   readonly key?: string;
+  /** Instead of the archive of a release that Debian 13 does not have. */
+  readonly openstack?: {
+    readonly mirror?: string;
+    readonly suites?: readonly string[];
+    /** As `key`. */
+    readonly key?: string;
+    /** Hosts that keep Debian 13's packages. */
+    readonly except?: readonly string[];
+  };
 }
 
 export interface TlsOptions {

@@ -21,7 +21,12 @@ interface Runner {
 export interface GuardContext {
   readonly cluster: Cluster;
   readonly deployed: readonly {
-    readonly component: { readonly id: string; readonly units?: readonly string[]; readonly hosted?: Hosted };
+    readonly component: {
+      readonly id: string;
+      readonly packages?: readonly string[];
+      readonly units?: readonly string[];
+      readonly hosted?: Hosted;
+    };
     readonly hosts: readonly Host[];
   }[];
   readonly changes: readonly Change[];

@@ -15,6 +15,8 @@ import type { HostContext } from '../model/component.ts';
 import type { Resource } from '../model/resource.ts';
 import { file } from './file.ts';
 import type { FileOptions } from './file.ts';
+import { releaseOn } from '../model/release.ts';
+import type { Release } from '../model/release.ts';
 
 const WRITERS = {
   ini: writeIni,
@@ -38,5 +40,31 @@ export function configFile(ctx: HostContext, options: ConfigFileOptions): Resour
   const { format, tree, overrideAs, ...rest } = options;
   const baseName = overrideAs ?? options.path.slice(options.path.lastIndexOf('/') + 1);
   const overrides = { ...ctx.overrides(baseName), ...ctx.overrides(options.path) };
-  return file({ ...rest, content: managedHeader('#') + WRITERS[format](mergeOverrides(tree, overrides)) });
+  const release = releaseOn(ctx.cluster, ctx.host.name);
+  const merged = mergeOverrides(forRelease(tree, release, baseName), overrides);
+  return file({ ...rest, content: managedHeader('#') + WRITERS[format](renamed(merged, release, baseName)) });
+}
+
+/** What a component needs only in this host's release. */
+export function releaseFiles(
+  { cluster, host }: HostContext,
+  component: string,
+  notifies: readonly string[],
+): readonly Resource[] {
+  const files = Object.entries(releaseOn(cluster, host.name).files[component] ?? {});
+  return files.map(([path, content]) => file({ path, content: managedHeader('#') + content, notifies }));
+}
+
+function forRelease(tree: ConfigTree, { entryPoints, options }: Release, name: string): ConfigTree {
+  const entryPoint = entryPoints[String(tree['uwsgi']?.['wsgi-file'])];
+  const moved = entryPoint === undefined ? tree : mergeOverrides(tree, { uwsgi: { 'wsgi-file': entryPoint } });
+  return mergeOverrides(moved, options[name] ?? {});
+}
+
+/** An override under the new name wins. */
+function renamed(tree: ConfigTree, release: Release, name: string): ConfigTree {
+  return release.renamed.reduce((current, [fileName, section, from, to]) => {
+    const value = fileName === name ? (current[section]?.[to] ?? current[section]?.[from]) : undefined;
+    return value === undefined ? current : mergeOverrides(current, { [section]: { [from]: null, [to]: value } });
+  }, tree);
 }

@@ -27,7 +27,10 @@ export function resolveAccess(spec: ClusterSpec, directory: string, defaults: De
   const beside = (path?: string): string | undefined => (path === undefined ? path : relativeTo(directory, path));
   return {
     ssh: resolveSsh(ssh, beside, defaults),
-    apt: { ...withoutUndefined(apt ?? {}), ...given('key', beside(apt?.key)) },
+    apt: {
+      ...withoutUndefined({ ...apt, key: beside(apt?.key), openstack: undefined }),
+      ...given('openstack', apt?.openstack && withoutUndefined({ ...apt.openstack, key: beside(apt.openstack.key) })),
+    },
     tls: {
       backends: defaults.take(['tls', 'backends'], tls?.backends, {
         value: false,

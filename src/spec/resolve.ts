@@ -21,6 +21,7 @@ import { withProfile } from './tuning.ts';
 import type { Profile } from './services/service.ts';
 import type { ClusterSpec, HostSpec, NetworkSpec } from './schema.ts';
 import { resolveOidc } from './oidc.ts';
+import { DEFAULT_RELEASE, releaseName } from '../model/release.ts';
 
 export interface ResolvedSpec {
   readonly cluster: Cluster;
@@ -28,9 +29,6 @@ export interface ResolvedSpec {
   readonly planned: Cluster;
   readonly defaults: readonly DefaultValue[];
 }
-
-export const DEFAULT_RELEASE = 'epoxy';
-const RELEASE_ALIASES: Readonly<Record<string, string>> = { '2025.1': 'epoxy' };
 
 /** `directory` is where the spec lies: paths in it are relative to that. */
 export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
@@ -60,7 +58,7 @@ export function resolveSpec(spec: ClusterSpec, directory = '.'): ResolvedSpec {
   const leaves = existingCeph === undefined ? [] : ['ceph.conf'];
   const cluster: Cluster = {
     name: spec.cluster,
-    release: own(RELEASE_ALIASES, release.toLowerCase()) ?? release.toLowerCase(),
+    release: releaseName(release),
     networks,
     uses,
     vips: resolveVips({ spec, hosts, services, defaults }),

@@ -23,8 +23,11 @@ export const clusterSchema = z.strictObject({
     .union([z.string(), z.number()])
     .transform(String)
     .optional()
-    .describe('OpenStack release.')
+    .describe(
+      'OpenStack release: epoxy (2025.1), or gazpacho (2026.1) as a preview. Only `hastack upgrade` changes it on a deployed cloud.',
+    )
     .meta({ title: 'the name of an OpenStack release', examples: ['epoxy'] }),
+  preview: z.boolean().optional().describe('Accept a release that is only a preview.'),
   preset: z.enum(PRESET_NAMES).optional().describe('Which services run on which roles.'),
   tuning: z
     .enum(PROFILES)

@@ -11,6 +11,7 @@ import type { StockClient } from './support/stock-client.ts';
 import { inGuest } from './support/tenant/records.ts';
 import { loadState } from './support/tenant/state.ts';
 import { moveIn, tenantClient } from './support/tenant/tenant.ts';
+import type { Plan } from '../../src/model/resource.ts';
 
 const CREATE = 'server create --image private-image --flavor card --key-name key --network home --security-group ssh';
 const CARD = '$(dirname $(grep -l 0x11e8 /sys/bus/pci/devices/*/device))';
@@ -38,7 +39,9 @@ describe.skipIf(TWINS === undefined)('a PCI card', { timeout: 40 * MINUTES }, ()
     expect(await on('cmp1', `cat /proc/cmdline; readlink ${CARD}/driver`)).toMatch(/iommu=pt.*\n.*\/vfio-pci\n/);
     expect(await shown('maintenance', '--lab')).not.toContain('with new parameters');
     expect(JSON.stringify(await json('check', '--hosts'))).not.toContain('host.pci-devices');
-    await shown('plan', '--detailed-exitcode', '--lab');
+    // With the twins' userspace switch, ifupdown gives the tunnel NIC its address back after Open vSwitch has moved it.
+    const { changes } = await json<Plan>('plan');
+    expect(changes.map(({ resource }) => resource).filter((each) => each !== 'run:ovs-links')).toEqual([]);
   });
 
   it('step 3: appears in one guest, which then keeps its host from a reboot', async () => {

@@ -5,6 +5,7 @@ import { command, toggle } from '../command.ts';
 import type { Call } from '../command.ts';
 import { specArgument } from '../spec-argument.ts';
 import { openTwins, report, statusText } from './twins.ts';
+import { releaseNamed } from '../../model/release.ts';
 
 interface UpFlags {
   readonly bare?: boolean;
@@ -46,7 +47,7 @@ async function labUpOf(call: Call<UpFlags>, spec: string): Promise<void> {
   const lab = await labUp({
     ...options,
     ...(await imageContents(cluster)),
-    bare: bare ?? false,
+    bare: bare ?? needsBareTwins(cluster),
     ...(memory === undefined ? {} : { memoryMiB: memory }),
     ...(disk === undefined ? {} : { diskGiB: disk }),
   });
@@ -71,4 +72,9 @@ export async function imageContents(
     heldUnits: allUnits(deployed),
     ownKernel: ownKernelHosts(cluster, deployed),
   };
+}
+
+/** The twins' image has Debian's packages. */
+export function needsBareTwins({ release }: Cluster): boolean {
+  return releaseNamed(release).archive !== undefined;
 }

@@ -9,7 +9,7 @@ import type { Resource } from '../../model/resource.ts';
 import { sanBackends } from '../../model/storage-tiers.ts';
 import { directory, file } from '../../resources/file.ts';
 import { VOLUME_SERVICE, volumeServiceMoves } from './moving.ts';
-import { importedAtStart } from '../base/python-fixes.ts';
+import { importedAtStart } from '../shared/python-module.ts';
 
 /** oslo.config reads it besides cinder.conf, also when that is named on the command line. */
 const CONFIG_DIRECTORY = '/etc/cinder/cinder.conf.d';

@@ -42,7 +42,7 @@ import { tapsStayOn } from './taps.ts';
 import { oldKeyHealth } from './old-ceph-keys.ts';
 import novaTpm from '#programs/swtpm/nova_tpm.py';
 import { hasTpms } from '../../model/pinned.ts';
-import { importedAtStart } from '../base/python-fixes.ts';
+import { importedAtStart } from '../shared/python-module.ts';
 import { pciGuard, pciResources } from './pci.ts';
 
 const UNIT = 'nova-compute';

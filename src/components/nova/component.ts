@@ -7,7 +7,7 @@ import { component } from '../../model/component.ts';
 import type { ClusterContext, HostContext } from '../../model/component.ts';
 import { hasSpice } from '../../model/desktop-edge.ts';
 import type { Resource } from '../../model/resource.ts';
-import { configFile } from '../../resources/config-file.ts';
+import { configFile, releaseFiles } from '../../resources/config-file.ts';
 import { unit } from '../../resources/unit.ts';
 import { answersOnHost, apiGroup, servedThroughVip } from '../oslo/api-group.ts';
 import type { ApiGroupOptions } from '../oslo/api-group.ts';
@@ -122,6 +122,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
       secrets: ['nova/database', 'nova/keystone', 'nova/messaging', METADATA_SECRET].map((name) => ctx.secret(name)),
       notifies: [...UNITS, ...spice].map((name) => `unit:${name}`),
     }),
+    ...releaseFiles(ctx, NAME, [`unit:${API}`, `unit:${METADATA}`]),
     ...wsgi(ctx, { name: API, port: API_PORT }),
     ...wsgi(ctx, { name: METADATA, port: METADATA_PORT }),
     dropIn(ctx, CONDUCTOR, workerUnit()),

@@ -8,7 +8,7 @@ import { checksumScript, roomCheck, UNPACK } from './database-copy.ts';
 const LONGEST_SECONDS = 6 * 3600;
 const START_SECONDS = 180;
 
-export const SCRATCH_SCRIPTS: BackupScratch = { load, facts, check, query, remove };
+export const SCRATCH_SCRIPTS: BackupScratch = { load, facts, check, query, socket, remove };
 
 function load(target: RestoreTarget): string {
   const { place, unit } = namesOf(target);
@@ -64,7 +64,11 @@ function remove(target: RestoreTarget): { readonly text: string; readonly timeou
 }
 
 function clientOf(target: RestoreTarget, program: string): string {
-  return `${program} --no-defaults --socket=${namesOf(target).place}/s.sock`;
+  return `${program} --no-defaults --socket=${socket(target)}`;
+}
+
+function socket(target: RestoreTarget): string {
+  return `${namesOf(target).place}/s.sock`;
 }
 
 function namesOf({ key }: RestoreTarget): { readonly place: string; readonly unit: string } {

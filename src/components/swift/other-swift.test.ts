@@ -30,7 +30,7 @@ it.each([
 });
 
 it('is looked for before swift.conf is written', () => {
-  const cluster = { hosts: [], services: {} };
+  const cluster = { hosts: [], services: {}, apt: {} };
   const ctx = { cluster, host: { name: 'a' }, secret: () => 'x', address: () => '127.0.0.1', overrides: () => ({}) };
   expect(managerResources(ctx as unknown as HostContext)[0]).toEqual(noOtherSwift());
 });

@@ -65,6 +65,7 @@ const store: NamedBackup = {
         text: `cd /var/lib/scratch-${key}; for f in *; do printf '%s\\t%s\\n' "$f" "$(cat "$f")"; done`,
       }),
       check: () => ({ text: 'echo 2' }),
+      socket: () => 'socket',
       query: () => ({ text: 'exit 1' }),
       remove: ({ key }) => ({ text: `rm -rf /var/lib/scratch-${key}` }),
     },

@@ -54,6 +54,8 @@ export interface RestoreOptions {
   readonly only: readonly string[];
   readonly dryRun: boolean;
   readonly acceptDifferences: boolean;
+  /** The caller starts the services. */
+  readonly skipHealth?: boolean;
   readonly identity: string;
   /** May refuse by throwing. */
   readonly agree: (plan: RestorePlan) => Promise<void>;
@@ -198,8 +200,10 @@ async function act({ run, tools, connections, options }: Acting, prepared: Prepa
   if (refusal === undefined) await options.agree(plan);
   rememberAttempt(run.state.root, attempt);
   const steps = await restoreBackup(tools, { ...restoring, gate });
-  await awaitHealthy(run, connections.sessions, HEALTHY_SECONDS);
-  await compareRecordsNow(tools);
+  if (options.skipHealth !== true) {
+    await awaitHealthy(run, connections.sessions, HEALTHY_SECONDS);
+    await compareRecordsNow(tools);
+  }
   run.engine.emit({ event: 'run-finished', runId: run.id, ok: true, changed: steps.length, seconds: seconds() });
   return { state: 'restored', plan: { ...plan, differences: differences() }, steps, seconds: seconds() };
 }

@@ -122,6 +122,25 @@ export const apt = z
     securityMirror: value.url.optional().describe('Mirror of the security updates.'),
     proxy: value.url.optional().describe('Proxy or package cache for apt.'),
     key: value.path.optional().describe("Key that signs the mirror, when it is not Debian's."),
+    openstack: z
+      .strictObject({
+        mirror: value.url.optional().describe('Its address.'),
+        suites: z
+          .array(z.string().regex(/^\w[\w.-]*$/))
+          .min(1)
+          .optional()
+          .describe('Its suites.')
+          .meta({ title: 'a list of suites', examples: ['[trixie-gazpacho-backports]'] }),
+        key: value.path.optional().describe('The armored key that signs it.'),
+        except: z
+          .array(value.reference)
+          .optional()
+          .describe("Hosts that keep Debian 13's packages. They may share no OpenStack service with the others.")
+          .meta({ title: 'a list of host names', examples: ['[db1]'] }),
+      })
+      .optional()
+      .describe("For a release after 2025.1: another archive than the Debian OpenStack team's.")
+      .meta({ title: 'an archive', examples: ['{ mirror: "http://mirror.example.org/osbpo" }'] }),
   })
   .describe('Where packages come from.');
 

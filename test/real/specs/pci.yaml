@@ -12,7 +12,7 @@ hosts:
   ctl1: { roles: [control, network], addresses: { management: 10.87.1.11 } }
   cmp1: { roles: [compute], addresses: { management: 10.87.1.12 } }
 services:
-  nova: { virtType: qemu, pci: { edu: { id: '1234:11e8', hosts: [cmp1] } } }
+  nova: { pci: { edu: { id: '1234:11e8', hosts: [cmp1] } } }
   cinder: false
   heat: false
   horizon: false
