@@ -47,8 +47,8 @@ apt-ftparchive packages pool >dists/renumbered/main/binary-amd64/Packages
 apt-ftparchive -o APT::FTPArchive::Release::Codename=renumbered -o APT::FTPArchive::Release::Components=main \
   -o APT::FTPArchive::Release::Architectures=amd64 release dists/renumbered >Release
 for key in wrong right; do
-  sq key generate --quiet --own-key --without-password --userid "$key" --output $key.secret --rev-cert /dev/null --overwrite
+  sq key generate --quiet --own-key --without-password --userid "$key" --output $key.secret --rev-cert $key.revocation
   sq key delete --quiet --cert-file $key.secret --output $key.asc
 done
 sq sign --signer-file right.secret --cleartext --output dists/renumbered/InRelease Release
-rm ./*.secret Release
+rm ./*.secret ./*.revocation Release
