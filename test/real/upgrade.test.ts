@@ -26,7 +26,9 @@ const NEW_COLUMN = `mariadb -N -e "SHOW COLUMNS FROM placement.consumers LIKE 'r
 
 describe.skipIf(TWINS === undefined)('an upgrade', { timeout: 45 * MINUTES }, () => {
   beforeEach(() => {
-    const server = spawn('python3', ['-m', 'http.server', '-b', SERVER, '-d', ARCHIVE, '80'], { stdio: 'ignore' });
+    const server = spawn('python3', ['-m', 'http.server', '-p', 'HTTP/1.1', '-b', SERVER, '-d', ARCHIVE, '80'], {
+      stdio: 'ignore',
+    });
     return () => void server.kill();
   });
 

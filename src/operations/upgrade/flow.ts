@@ -114,6 +114,11 @@ async function planUpgrade(work: Work, { rehearsal, dryRun }: UpgradeOptions): P
     throw new HastackError({ code: 'refused', message: 'the way back has begun', hint });
   }
   const backup = [...states.values()].find((each) => each.backup !== undefined)?.backup;
+  const rehearsed = (planned: Versions): void => {
+    if (backup === undefined && rehearsal !== 'waived' && !dryRun) requireRehearsal(rehearsal, work.to, planned);
+  };
+  // Before the downloads, which take minutes.
+  rehearsed({});
   if (backup === undefined)
     await withClusterLock(work.run, { ...work.connections, managerStays: true }, async () => prepareHosts(work, hosts));
   // A kill during the clean-up leaves some hosts without a stage.
@@ -121,7 +126,7 @@ async function planUpgrade(work: Work, { rehearsal, dryRun }: UpgradeOptions): P
     work,
     backup === undefined ? hosts : hosts.filter(({ name }) => states.get(name)?.stage),
   );
-  if (backup === undefined && rehearsal !== 'waived' && !dryRun) requireRehearsal(rehearsal, work.to, packages);
+  rehearsed(packages);
   return {
     from: work.from,
     to: work.to,
