@@ -27,8 +27,9 @@ download() {
   shift 2
   use_private_apt "$work"
   update_lists
-  # With all Python libraries: a release is tested only with those of its day.
-  targets="$* $(apt $private list '?upgradable ?name(^python3-)' 2>/dev/null | sed -n 's|/.*||p')"
+  # With all Python libraries, since a release is tested only with those of its day; and uWSGI, which embeds Python.
+  libraries=$(apt $private -o Apt::Cmd::Disable-Script-Warning=1 list '?upgradable ?name(^python3-)' '?upgradable ?name(^uwsgi)')
+  targets="$* $(printf '%s\n' "$libraries" | sed -n 's|/.*||p')"
   echo "$targets" >"$work/targets"
   patiently $apt --download-only --only-upgrade install $targets || fail
   patiently $apt --simulate --only-upgrade install $targets || fail
