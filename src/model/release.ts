@@ -27,9 +27,6 @@ const SITE = '/usr/lib/python3/dist-packages';
 /** Nova then speaks the RPC version of the oldest compute service that it found at its start. */
 const PINNED = { upgrade_levels: { compute: 'auto' } };
 
-/** Nova picks its threading backend in the entry point, so nothing may be imported before. */
-const NOVA_API = { uwsgi: { 'shared-import': null } };
-
 /** Debian keeps the old api-paste.ini, whose health check is a filter that no longer loads. Its new one has none. */
 const NOVA_PASTE = '/etc/nova/hastack-api-paste.ini';
 const NOVA_PIPELINES = `[app:osapi_compute]
@@ -43,6 +40,9 @@ use = egg:Paste#urlmap
 [app:healthcheck]
 paste.app_factory = oslo_middleware:Healthcheck.app_factory
 `;
+
+/** Nova picks its threading backend in the entry point, so nothing may be imported before. It ignores api_paste_config. */
+const NOVA_API = { uwsgi: { 'shared-import': null, ienv: `OS_NOVA_CONFIG_FILES=${NOVA_PASTE};nova.conf` } };
 
 export const DEFAULT_RELEASE = 'epoxy';
 
@@ -73,7 +73,7 @@ export const RELEASES: Readonly<Record<string, Release>> = {
       '/usr/bin/barbican-wsgi-api': `${SITE}/barbican/wsgi/api.py`,
     },
     options: {
-      'nova.conf': { ...PINNED, api: { auth_strategy: null }, wsgi: { api_paste_config: NOVA_PASTE } },
+      'nova.conf': { ...PINNED, api: { auth_strategy: null } },
       'nova-compute.conf': PINNED,
       'nova-api-uwsgi.ini': NOVA_API,
       'nova-api-metadata-uwsgi.ini': NOVA_API,
