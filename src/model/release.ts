@@ -24,8 +24,12 @@ export interface Release {
 }
 
 const SITE = '/usr/lib/python3/dist-packages';
-/** Nova then speaks the RPC version of the oldest compute service that it found at its start. */
-const PINNED = { upgrade_levels: { compute: 'auto' } };
+const NOVA = {
+  // Seconds that a stopping daemon sleeps, whether it has work or not. systemd would kill it within the default of 160.
+  DEFAULT: { manager_shutdown_timeout: 5 },
+  // The RPC version of the oldest compute service that it finds at its start.
+  upgrade_levels: { compute: 'auto' },
+};
 
 /** Debian keeps the old api-paste.ini, whose health check is a filter that no longer loads. Its new one has none. */
 const NOVA_PASTE = '/etc/nova/hastack-api-paste.ini';
@@ -41,8 +45,10 @@ use = egg:Paste#urlmap
 paste.app_factory = oslo_middleware:Healthcheck.app_factory
 `;
 
-/** Nova picks its threading backend in the entry point, so nothing may be imported before. It ignores api_paste_config. */
-const NOVA_API = { uwsgi: { 'shared-import': null, ienv: `OS_NOVA_CONFIG_FILES=${NOVA_PASTE};nova.conf` } };
+/** Under uWSGI, Nova ignores api_paste_config. */
+const NOVA_API_UNIT = { Service: { Environment: `OS_NOVA_CONFIG_FILES=${NOVA_PASTE};nova.conf` } };
+/** Nova picks its threading backend in the entry point, so nothing may be imported before. */
+const NOVA_API = { uwsgi: { 'shared-import': null } };
 
 export const DEFAULT_RELEASE = 'epoxy';
 
@@ -73,8 +79,10 @@ export const RELEASES: Readonly<Record<string, Release>> = {
       '/usr/bin/barbican-wsgi-api': `${SITE}/barbican/wsgi/api.py`,
     },
     options: {
-      'nova.conf': { ...PINNED, api: { auth_strategy: null } },
-      'nova-compute.conf': PINNED,
+      'nova.conf': { ...NOVA, api: { auth_strategy: null } },
+      'nova-compute.conf': NOVA,
+      'nova-api.service': NOVA_API_UNIT,
+      'nova-api-metadata.service': NOVA_API_UNIT,
       'nova-api-uwsgi.ini': NOVA_API,
       'nova-api-metadata-uwsgi.ini': NOVA_API,
     },

@@ -48,6 +48,8 @@ describe('2026.1', () => {
       'hastack-api-paste.ini',
       'hastack-openstack',
       'hastack-openstack.sources',
+      'hastack.conf',
+      'hastack.conf',
       'heat.conf',
       'ml2_conf.ini',
       'nova-api-metadata-uwsgi.ini',
