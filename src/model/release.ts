@@ -19,6 +19,8 @@ export interface Release {
   readonly options: FileOverrides;
   /** Further files by component and path. */
   readonly files: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Python that Nova's console proxies run before they serve. */
+  readonly proxySetup?: string;
   /** They also apply to the spec's `config`. */
   readonly renamed: readonly (readonly [file: string, section: string, from: string, to: string])[];
 }
@@ -87,6 +89,8 @@ export const RELEASES: Readonly<Record<string, Release>> = {
       'nova-api-metadata-uwsgi.ini': NOVA_API,
     },
     files: { nova: { [NOVA_PASTE]: NOVA_PIPELINES } },
+    // websockify needs fork, which is no longer the default from Python 3.14 on.
+    proxySetup: 'import multiprocessing\nmultiprocessing.set_start_method("fork")\n',
     renamed: [
       ['ml2_conf.ini', 'ml2', 'tenant_network_types', 'project_network_types'],
       ['heat.conf', 'ec2authtoken', 'ca_file', 'cafile'],

@@ -128,7 +128,7 @@ function hostResources(ctx: HostContext): readonly Resource[] {
     dropIn(ctx, CONDUCTOR, workerUnit()),
     dropIn(ctx, SCHEDULER, workerUnit()),
     dropIn(ctx, CONSOLE, proxyUnit(CONSOLE)),
-    ...[CONSOLE, ...spice].map((name) => proxyProgram(name)),
+    ...[CONSOLE, ...spice].map((name) => proxyProgram(ctx, name)),
     ...UNITS.map((name) => unit(name, { group: name })),
     ...spice.flatMap((name) => [dropIn(ctx, name, spiceUnit(ctx)), unit(name)]),
   ];

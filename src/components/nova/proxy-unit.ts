@@ -7,6 +7,8 @@ import type { Resource } from '../../model/resource.ts';
 import { file } from '../../resources/file.ts';
 import { RPC_TIMEOUT } from '../oslo/messaging.ts';
 import { workerUnit } from '../oslo/worker-group.ts';
+import type { HostContext } from '../../model/component.ts';
+import { releaseOn } from '../../model/release.ts';
 
 const PROGRAMS = '/usr/local/lib/hastack';
 
@@ -43,7 +45,7 @@ export function proxyUnit(name: string, ...options: readonly string[]): ConfigTr
  * As Debian's, but it loads before the fork what every child would load, and keeps the children's garbage collector from
  * copying the parent's memory (Python manual, gc.freeze). A screen then takes 32 MiB instead of up to 80, and half the CPU time.
  */
-export function proxyProgram(name: string): Resource {
+export function proxyProgram({ cluster, host }: HostContext, name: string): Resource {
   const content = `${managedHeader('#')}from nova.cmd.${name.replace('nova-', '')} import main
 
 import gc
@@ -51,7 +53,7 @@ import kombu.transport.pyamqp
 import pymysql
 from sqlalchemy import orm
 
-orm.configure_mappers()
+${releaseOn(cluster, host.name).proxySetup ?? ''}orm.configure_mappers()
 gc.freeze()
 main()
 `;

@@ -54,6 +54,7 @@ describe('2026.1', () => {
       'ml2_conf.ini',
       'nova-api-metadata-uwsgi.ini',
       'nova-api-uwsgi.ini',
+      'nova-novncproxy',
       'nova.conf',
       'placement-api-uwsgi.ini',
     ]);
