@@ -35,8 +35,9 @@ const NOVA = {
 
 /** Debian keeps the old api-paste.ini, whose health check is a filter that no longer loads. Its new one has none. */
 const NOVA_PASTE = '/etc/nova/hastack-api-paste.ini';
-const NOVA_PIPELINES = `[app:osapi_compute]
-use = config:/usr/share/nova-common/api-paste.ini#osapi_compute
+const NOVA_PIPELINES = `[composite:osapi_compute]
+use = egg:Paste#urlmap
+/ = config:/usr/share/nova-common/api-paste.ini#osapi_compute
 
 [composite:metadata]
 use = egg:Paste#urlmap
