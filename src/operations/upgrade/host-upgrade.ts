@@ -1,7 +1,7 @@
 // Upgrades one host in place: its OpenStack daemons are drained and stopped, and guests, databases and brokers keep running.
 // Every step can be repeated. A stopped daemon is held, so it does not start half upgraded after a power cut.
 import { applyCluster } from '../../engine/apply.ts';
-import type { DesiredState } from '../../engine/desired.ts';
+import type { DesiredState, DesiredStep } from '../../engine/desired.ts';
 import { limitTo } from '../../engine/limit.ts';
 import { writeStamps } from '../../engine/marks.ts';
 import { planCluster } from '../../engine/plan.ts';
@@ -49,7 +49,7 @@ export async function upgradeHost(work: Work, { host, all, backup, stage }: Turn
   }
   if (firstOf.components.includes(NOVA) && oldNova.length > 0) await switchNova(work, name, oldNova);
   await step(work, `${name}: configure and start`, async () => {
-    await applyOn(work, name);
+    await applyOn(work, name, withoutNovaOn(work.run.desired, oldNova));
     await healthy(work, [name], HEALTHY_AFTER);
     await upgradeChecks(work, firstOf);
   });
@@ -60,9 +60,20 @@ export async function upgradeHost(work: Work, { host, all, backup, stage }: Turn
 /** Old APIs, conductors and schedulers cannot read what new ones send or store, so they stop as soon as a new one serves. */
 async function switchNova(work: Work, first: string, others: readonly UpgradeHost[]): Promise<void> {
   await step(work, `${first}: take over Nova from ${others.map(({ name }) => name).join(', ')}`, async () => {
-    await applyOn(work, first, withWhatItNeeds(work.run.desired, NOVA));
+    await applyOn(work, first, withWhatItNeeds(withoutNovaOn(work.run.desired, others), NOVA));
     await Promise.all(others.map(async (each) => stopDaemons(work, each, [NOVA])));
   });
+}
+
+/** A restart waits for another member that serves, and those of the old release will not serve again. */
+function withoutNovaOn(desired: DesiredState, old: readonly UpgradeHost[]): DesiredState {
+  const stays = (host: string): boolean => !old.some(({ name }) => name === host);
+  const narrowed = (each: DesiredStep): DesiredStep =>
+    each.on === 'members' ? { ...each, group: { ...each.group, hosts: each.group.hosts.filter(stays) } } : each;
+  const components = desired.components.map((each) =>
+    each.id === NOVA ? { ...each, steps: each.steps.map(narrowed) } : each,
+  );
+  return { ...desired, components };
 }
 
 function withWhatItNeeds(desired: DesiredState, id: string): DesiredState {
