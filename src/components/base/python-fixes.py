@@ -135,11 +135,38 @@ def fix_queue_deletion(module: ModuleType) -> None:
     module.Queue.delete = delete_if_broken
 
 
+def fix_stream_reader(module: ModuleType) -> None:
+    """Moves a consumer to the next broker if its own has no running replica of a stream.
+
+    AMQP 0.9.1 reads a stream only from the local replica. oslo.messaging reconnects to the same broker forever, and
+    meanwhile consumes nothing else on that connection either.
+    """
+    from amqp.exceptions import PreconditionFailed, RecoverableConnectionError
+
+    consume = module.Queue.consume
+
+    def consume_or_switch(queue: Any, *args: object, **kwargs: object) -> object:
+        try:
+            return consume(queue, *args, **kwargs)
+        except PreconditionFailed as error:
+            if "running replica on the local node" not in str(error):
+                raise
+            queue.channel.connection.client.maybe_switch_next()
+            raise RecoverableConnectionError(str(error)) from error
+
+    module.Queue.consume = consume_or_switch
+
+
+def fix_queues(module: ModuleType) -> None:
+    fix_queue_deletion(module)
+    fix_stream_reader(module)
+
+
 FIXES = {
     "ssl": fix_ssl,
     "kombu.connection": fix_kombu,
     "kombu.transport.pyamqp": fix_broker_name,
-    "kombu.entity": fix_queue_deletion,
+    "kombu.entity": fix_queues,
 }
 
 
