@@ -50,22 +50,26 @@ it.skipIf(TWINS === undefined)('a consumer leaves a frozen broker', { timeout: 1
   expect(await log('stock')).not.toMatch(MOVED);
 });
 
-it.skipIf(TWINS === undefined)('a consumer leaves a broker that lacks a stream', { timeout: 10 * MINUTES }, async () => {
-  await installListener('rpc-listener.py');
-  const output = async (python: string) =>
-    on('ctl1', `setsid -w timeout 20 ${python} /run/rpc-listener.py 2>&1 || true`);
-  expect(await output('python3')).toContain('listening');
-  const replica = '<<"listener">>, <<"failover_fanout">>, rabbit@ctl3';
-  await on('ctl1', sh`rabbitmqctl eval ${`ok = rabbit_stream_queue:delete_replica(${replica}).`}`);
-  try {
-    expect(await output('python3')).toMatch(MOVED);
-    const stock = await output(STOCK_PYTHON);
-    expect(stock).toContain('running replica on the local node');
-    expect(stock).not.toMatch(MOVED);
-  } finally {
-    await on('ctl1', 'rabbitmqctl delete_queue -p listener failover_fanout');
-  }
-});
+it.skipIf(TWINS === undefined)(
+  'a consumer leaves a broker that lacks a stream',
+  { timeout: 10 * MINUTES },
+  async () => {
+    await installListener('rpc-listener.py');
+    const output = async (python: string) =>
+      on('ctl1', `setsid -w timeout 20 ${python} /run/rpc-listener.py 2>&1 || true`);
+    expect(await output('python3')).toContain('listening');
+    const replica = '<<"listener">>, <<"failover_fanout">>, rabbit@ctl3';
+    await on('ctl1', sh`rabbitmqctl eval ${`ok = rabbit_stream_queue:delete_replica(${replica}).`}`);
+    try {
+      expect(await output('python3')).toMatch(MOVED);
+      const stock = await output(STOCK_PYTHON);
+      expect(stock).toContain('running replica on the local node');
+      expect(stock).not.toMatch(MOVED);
+    } finally {
+      await on('ctl1', 'rabbitmqctl delete_queue -p listener failover_fanout');
+    }
+  },
+);
 
 it.skipIf(TWINS === undefined)('a client skips a removed broker', { timeout: 10 * MINUTES }, async () => {
   await installListener('rpc-listener.py');
