@@ -1,6 +1,6 @@
 // `hastack upgrade`: to the next OpenStack release, while instances and APIs keep running.
 //   checks → downloads → ask → verified backup → controllers one at a time, the first with the schemas → other hosts
-//   → apply → new RPC versions → data migrations
+//   → new RPC versions → apply → data migrations
 // The hosts record their own stage, so the same command continues after a kill.
 // Guide: docs/guide/upgrade-openstack.md
 import { resolve } from 'node:path';
