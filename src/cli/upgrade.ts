@@ -55,8 +55,15 @@ export const upgradeCommand = command<UpgradeFlags, [string]>({
     acceptDifferences: toggle('On the way back: restore although instances or volumes have changed'),
   },
   positional: { kind: 'tuple', parameters: [specArgument] },
-  run: upgrade,
+  run: async (call, spec) => upgrade(call, spec).catch(withOwnFlag),
 });
+
+/** The errors about backups name the flag of `restore`. */
+function withOwnFlag(error: unknown): never {
+  if (!(error instanceof HastackError) || !error.hint.includes('--from DIR')) throw error;
+  const { code, message, hint } = error;
+  throw new HastackError({ code, message, hint: hint.replace('--from DIR', '--backups DIR'), cause: error });
+}
 
 function parseRelease(text: string): string {
   if (Object.hasOwn(RELEASES, releaseName(text))) return releaseName(text);
