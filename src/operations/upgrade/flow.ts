@@ -3,7 +3,7 @@
 //   → new RPC versions → apply → data migrations
 // The hosts record their own stage, so the same command continues after a kill.
 // Guide: docs/guide/upgrade-openstack.md
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { checkReachable } from '../../engine/connect.ts';
 import { timeLeft } from '../../lib/estimate.ts';
 import { HastackError } from '../../model/error.ts';
@@ -51,6 +51,9 @@ export interface UpgradeResult extends UpgradePlan {
   readonly migrations: readonly Timed[];
   readonly apiGaps: Gaps;
 }
+
+/** Below the directory of backups, where a daily `hastack backup` does not expire the way back. */
+export const OWN_BACKUPS = 'before-upgrade';
 
 /** `input` has the new release. */
 export async function upgradeFlow(input: RunInput, options: UpgradeOptions): Promise<UpgradeResult> {
@@ -142,6 +145,7 @@ async function verifiedBackup(input: RunInput, { from, backup }: UpgradeOptions)
   await withWork(input, releases, async (work) => migrateData(work, upgradeHosts(work.run)));
   const { ok, directory, verified } = await backupFlow(input, {
     ...backup,
+    to: join(backup.to, OWN_BACKUPS),
     keep: Number.POSITIVE_INFINITY,
     verify: true,
   });

@@ -7,7 +7,7 @@ import type { RunInput } from '../../run/run.ts';
 import { applyFlow } from '../apply/flow.ts';
 import { restoreFlow } from '../restore/flow.ts';
 import type { RestoreOptions } from '../restore/flow.ts';
-import { withWork } from './flow.ts';
+import { OWN_BACKUPS, withWork } from './flow.ts';
 import { holdDaemons } from './host-upgrade.ts';
 import { forgetUpgrade, readStates, setStage, step, upgradeHosts } from './hosts.ts';
 import type { Work } from './hosts.ts';
@@ -32,7 +32,7 @@ export async function wayBackFlow(
       await Promise.all(begun.map(async ({ host }) => goBack(work, host.name, { onlyDownload: true })));
     });
     const recorded = begun[0]?.backup ?? '';
-    return backups === undefined ? recorded : join(backups, basename(recorded));
+    return backups === undefined ? recorded : join(backups, OWN_BACKUPS, basename(recorded));
   });
   const options = { ...restore, from, only: [], skipHealth: true };
   const { plan } = await restoreFlow(input, { ...options, dryRun: true });
