@@ -21,7 +21,7 @@ import { dataMigrations, firstHosts, migrate } from './databases.ts';
 import type { Timed } from './databases.ts';
 import { unpin, upgradeHost } from './host-upgrade.ts';
 import { forgetUpgrade, readStates, upgradeHosts } from './hosts.ts';
-import type { UpgradeHost, Work } from './hosts.ts';
+import type { Stage, UpgradeHost, Work } from './hosts.ts';
 import { plannedVersions } from './packages.ts';
 import type { Versions } from './packages.ts';
 import { prepareHosts, requireRehearsal } from './prepare.ts';
@@ -162,17 +162,25 @@ async function upgradeAll(work: Work, backup: string): Promise<readonly Timed[]>
   const { clock, emit } = work.run.engine;
   const all = upgradeHosts(work.run);
   const states = await readStates(work, all);
-  const left = all.filter(({ name }) => ['downloaded', 'begun', 'installed'].includes(states.get(name)?.stage ?? ''));
+  const left = all.filter(({ name }) => isLeft(states.get(name)?.stage));
   const began = clock.monotonic();
   const migrations: Timed[] = [];
   for (const [index, host] of left.entries()) {
     const rest = timeLeft(index, left.length, (clock.monotonic() - began) / 1000);
     emit({ event: 'note', message: `host ${all.indexOf(host) + 1} of ${all.length}: ${host.name}${rest}` });
-    const turn = { host, all, backup, stage: states.get(host.name)?.stage };
+    const act = async (held: Work): Promise<readonly Timed[]> => {
+      // Another operator may have got further since the last lock.
+      const stage = (await readStates(held, [host])).get(host.name)?.stage;
+      return isLeft(stage) ? upgradeHost(held, { host, all, backup, stage }) : [];
+    };
     // oxlint-disable-next-line no-await-in-loop
-    migrations.push(...(await locked(work, host, async (held) => upgradeHost(held, turn))));
+    migrations.push(...(await locked(work, host, act)));
   }
   return migrations;
+}
+
+function isLeft(stage: Stage | undefined): boolean {
+  return stage === 'downloaded' || stage === 'begun' || stage === 'installed';
 }
 
 async function migrateData(work: Work, hosts: readonly UpgradeHost[]): Promise<readonly Timed[]> {

@@ -14,6 +14,7 @@ import type { Timed } from './databases.ts';
 import { ask, daemonsOn, setStage, step, stopped } from './hosts.ts';
 import type { Stage, UpgradeHost, Work } from './hosts.ts';
 import { installDownloads } from './packages.ts';
+import { requireGuards } from '../apply/guards/components.ts';
 
 export interface Turn {
   readonly host: UpgradeHost;
@@ -115,6 +116,8 @@ export async function unpin(work: Work, host: UpgradeHost): Promise<void> {
 
 async function applyOn({ run, connections }: Work, host: string, desired = run.desired): Promise<void> {
   const planned = await planCluster(run.engine, limitTo(desired, [host]), connections);
+  // The spec may have changed since the first run, or have a host that the upgrade has left out.
+  await requireGuards({ ...run.engine, ...run.context, sessions: connections.sessions }, planned);
   const { failures, waiting } = await applyCluster(run.engine, planned, connections);
   if (failures[0] !== undefined) throw failures[0];
   if (waiting[0] !== undefined) throw stopped(waiting[0].host, waiting[0].reason);

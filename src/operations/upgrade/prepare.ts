@@ -36,7 +36,7 @@ export async function prepareHosts(work: Work, hosts: readonly UpgradeHost[]): P
   });
 }
 
-/** The hosts' own applies leave out what is done once for the cluster, and run no guards. */
+/** The hosts' own applies leave out what is done once for the cluster. */
 async function requireOnlyTheRelease({ run, connections, from, to }: Work): Promise<void> {
   const input = { ...run.input, cluster: { ...run.input.cluster, release: from } };
   const { desired } = await renewIdentity({ ...run, input }, NO_RENEWAL);
