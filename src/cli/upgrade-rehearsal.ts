@@ -13,7 +13,7 @@ import { openTwins } from './lab/twins.ts';
 import { imageContents } from './lab/up.ts';
 import { prepareRun } from './run-input.ts';
 import { stateDirectory } from './state-directory.ts';
-import { reportText } from './upgrade-text.ts';
+import { asOneRun, reportText } from './upgrade-text.ts';
 import type { UpgradeFlags } from './upgrade.ts';
 
 export async function rehearse(call: Call<UpgradeFlags>, spec: string, from: string): Promise<number> {
@@ -26,6 +26,7 @@ async function onNewTwins(call: Call<UpgradeFlags>, spec: string): Promise<numbe
   const { realState } = await realCloud(call, spec, cluster.name);
   const earlier = lastRehearsal(realState)?.at;
   const output = await eventOutput(call);
+  const emit = asOneRun(output.emit, flags);
   const { exitCode } = await rehearseFlow({
     lab: {
       ...options,
@@ -34,7 +35,7 @@ async function onNewTwins(call: Call<UpgradeFlags>, spec: string): Promise<numbe
         output.emit({ event: 'note', message: `${stage}: ${message}`, ...(host && { host }) }),
     },
     // The last line is the rehearsal's result, not an event.
-    emit: (event) => ('event' in event ? output.emit(event) : undefined),
+    emit: (event) => ('event' in event ? emit(event) : undefined),
     inside: [...world.program.slice(1), ...argv, '--lab', ...(flags.json ? [] : ['--json'])],
     keep: flags.keep ?? false,
     ...(options.signal && { signal: options.signal }),
@@ -48,7 +49,7 @@ async function onRunningTwins(call: Call<UpgradeFlags>, spec: string, from: stri
   const { flags, world } = call;
   const output = await eventOutput(call);
   try {
-    const prepared = await prepareRun(call, { spec, command: 'upgrade', emit: output.emit });
+    const prepared = await prepareRun(call, { spec, command: 'upgrade', emit: asOneRun(output.emit, flags) });
     if ('entered' in prepared) return prepared.entered;
     const input = { ...prepared.input, cluster: { ...prepared.input.cluster, release: flags.to } };
     const { realState, real } = await realCloud(call, spec, input.cluster.name);

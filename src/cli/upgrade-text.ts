@@ -1,5 +1,6 @@
-// The plan and the report of `hastack upgrade`, for people.
+// The plan, the progress and the report of `hastack upgrade`, for people.
 import { formatDuration, plural, table } from '../lib/text.ts';
+import type { Emit } from '../model/event.ts';
 import { releaseNamed } from '../model/release.ts';
 import { wayBack } from '../operations/upgrade/flow.ts';
 import type { UpgradePlan, UpgradeResult } from '../operations/upgrade/flow.ts';
@@ -18,6 +19,16 @@ export function planText({ from, to, hosts, packages, backup }: UpgradePlan): st
     '! After the last host, data migrations run. From then on there is no way back.',
     '',
   ].join('\n');
+}
+
+/** An upgrade consists of several runs, whose "Done" lines would read as its end. --json and --verbose keep them. */
+export function asOneRun(emit: Emit, { json, verbose }: { readonly json?: boolean; readonly verbose?: boolean }): Emit {
+  if (json === true || verbose === true) return emit;
+  let headers = 0;
+  return (event) => {
+    if (event.event === 'run-finished' || (event.event === 'run-started' && ++headers > 1)) return;
+    emit(event);
+  };
 }
 
 export function reportText({ migrations, apiGaps }: Pick<UpgradeResult, 'migrations' | 'apiGaps'>): string {

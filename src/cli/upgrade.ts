@@ -83,7 +83,8 @@ async function upgrade(call: Call<UpgradeFlags>, spec: string): Promise<number> 
     return (await import('./upgrade-rehearsal.ts')).rehearse(call, spec, from);
   const output = await askingOutput(call);
   try {
-    const prepared = await prepareRun(call, { spec, command: 'upgrade', emit: output.emit });
+    const { asOneRun } = await import('./upgrade-text.ts');
+    const prepared = await prepareRun(call, { spec, command: 'upgrade', emit: asOneRun(output.emit, flags) });
     if ('entered' in prepared) return prepared.entered;
     const { input } = prepared;
     if (input.cluster.release !== flags.to) {
