@@ -1,6 +1,7 @@
 // The services' own upgrade steps: `upgrade check`, the components' schema migrations, and online data migrations.
 // Manual: https://docs.openstack.org/nova/2026.1/admin/upgrades.html, and the same page of each service
 import { UPGRADE_DIRECTORY } from '../../components/apt/release-guard.ts';
+import { CONFIG_FILES as NEUTRON_FILES } from '../../components/neutron/config.ts';
 import { lastWords } from '../../engine/apply-batch.ts';
 import { HastackError } from '../../model/error.ts';
 import type { CommandResult } from '../../model/resource.ts';
@@ -101,7 +102,9 @@ export function causeOf(result: CommandResult): string {
 export async function upgradeChecks(work: Work, { name: host, components, services }: UpgradeHost): Promise<void> {
   for (const service of services.filter((each) => components.includes(each))) {
     const command = `${service}-status upgrade check`;
-    const text = `! command -v ${service}-status >/dev/null || runuser -u ${service} -- ${command} 2>&1`;
+    // Neutron's checks need OVN's address.
+    const words = `${service}-status ${service === 'neutron' ? NEUTRON_FILES : ''} upgrade check`;
+    const text = `! command -v ${service}-status >/dev/null || runuser -u ${service} -- ${words} 2>&1`;
     // oxlint-disable-next-line no-await-in-loop
     const result = await runOn(work, host, text);
     if (result.code === 0) continue;
