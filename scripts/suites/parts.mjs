@@ -45,6 +45,13 @@ const PARTS = [
   { name: 'installed', files: ['install'], env: { HASTACK_REHEARSE: '1' }, minutes: 45, full: true },
   { name: 'three-servers', files: ['three-servers'], minutes: 240, full: true },
   { name: 'takeover', files: ['three-servers'], env: { HASTACK_DEPLOYED_BY: 'last' }, minutes: 240, full: true },
+  {
+    name: 'takeover-0.1',
+    files: ['three-servers'],
+    env: { HASTACK_DEPLOYED_BY: '79f3b233' },
+    minutes: 240,
+    full: true,
+  },
 ];
 
 /** Adds a part for each entry of twins.json, and one for each test file that no other part names. */

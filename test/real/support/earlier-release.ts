@@ -1,4 +1,5 @@
 // Builds an earlier release from Git history, for tests in which this checkout takes over what that release deployed.
+import { existsSync } from 'node:fs';
 import { mkdir, readFile, realpath, symlink } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { run } from './lab-tools.ts';
@@ -15,6 +16,8 @@ export async function earlierRelease(release: string, parent: string): Promise<s
   if (release.includes('/')) return resolve(release);
   const commit = release === 'last' ? LAST_RELEASE : release;
   const directory = join(parent, `release-${commit}`);
+  const launcher = join(directory, 'hastack');
+  if (existsSync(launcher)) return launcher;
   await mkdir(directory);
   const archive = join(directory, 'source.tar');
   await run('git', ['archive', `--output=${archive}`, commit], { cwd: ROOT }).catch((cause: unknown) => {
@@ -24,7 +27,6 @@ export async function earlierRelease(release: string, parent: string): Promise<s
   // Without the link, the launcher installs the release's own packages.
   if ((await lockedPackages(directory)) === (await lockedPackages(ROOT)))
     await symlink(await realpath(join(ROOT, 'node_modules')), join(directory, 'node_modules'));
-  const launcher = join(directory, 'hastack');
   await run(launcher, ['--version']);
   return launcher;
 }

@@ -20,14 +20,21 @@ interface Edited {
   readonly set?: Readonly<Record<string, unknown>>;
   /** The tenant takes the first edge network, which leaves the spec's own to tests that create an external network. */
   readonly firstNetworks?: object;
+  /** An earlier release, which deploys them. The test takes them over itself. */
+  readonly deployedBy?: string;
 }
 
 type Twins = Initialised | Edited;
 
-export function specOfTwins(name: string): string {
+function twinsNamed(name: string): Twins {
   const all = JSON.parse(readFileSync(join(ROOT, 'test/real/specs/twins.json'), 'utf8')) as Record<string, Twins>;
   const twins = all[name];
   if (twins === undefined) throw new Error(`HASTACK_DEPLOY=${name}: expected one of ${Object.keys(all).join(', ')}`);
+  return twins;
+}
+
+export function specOfTwins(name: string): string {
+  const twins = twinsNamed(name);
   if ('init' in twins)
     return execFileSync(join(ROOT, 'hastack'), `init --yes ${twins.init} -o -`.split(' '), {
       stdio: 'pipe',
@@ -45,7 +52,7 @@ export async function setup(): Promise<(() => Promise<void>) | undefined> {
   const { TestCloud } = await import('./test-cloud.ts');
   const cloud = await TestCloud.open(specOfTwins(name));
   try {
-    await deploy(cloud);
+    await deploy(cloud, twinsNamed(name));
   } catch (error) {
     await cloud.close();
     throw error;
@@ -54,13 +61,14 @@ export async function setup(): Promise<(() => Promise<void>) | undefined> {
   return async () => cloud.close();
 }
 
-async function deploy(cloud: Cloud): Promise<void> {
-  const release = process.env['HASTACK_DEPLOYED_BY'] || undefined;
+async function deploy(cloud: Cloud, twins: Twins): Promise<void> {
+  const deployedBy = 'deployedBy' in twins ? twins.deployedBy : undefined;
+  const release = deployedBy ?? (process.env['HASTACK_DEPLOYED_BY'] || undefined);
   const { earlierRelease } = await import('./earlier-release.ts');
   const program = release === undefined ? undefined : await earlierRelease(release, dirname(cloud.original));
   await cloud.up(program);
   await cloud.hastack('apply', { program });
-  if (program === undefined) return;
+  if (program === undefined || deployedBy !== undefined) return;
   const { moveIn } = await import('./tenant/tenant.ts');
   await moveIn(await cloud.lab());
   await cloud.hastack('apply --yes');
