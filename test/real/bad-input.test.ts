@@ -88,20 +88,22 @@ describe('hosts that cannot be reached', () => {
 });
 
 describe('hosts that cannot do what is asked', () => {
-  it('a full disk: exit 4, says so, and leaves no half-written file', async () => {
+  it('a full disk: exit 1 from the host checks, exit 4 without them, and no half-written file', async () => {
     await cluster.on(
       'ctl1',
       'for size in 1G 64M 1M 64K 4K; do n=0; while fallocate -l $size /fill.$size.$n 2>/dev/null; do n=$((n + 1)); done; rm -f /fill.$size.$n; done; df / >&2',
     );
-    const failed = await cluster.apply();
-    const text = said(failed);
+    const refused = await cluster.apply();
+    const failed = await cluster.cli(['apply', '--lab', '--json', '--ignore-host-checks']);
     const torn = await cluster.on(
       'ctl1',
       "find /etc /usr/local /var/lib/hastack -name '*hastack*' -size 0 -type f 2>/dev/null || true",
     );
     await cluster.on('ctl1', 'rm -f /fill.*');
+    expect([refused.code, refused.changed]).toEqual([1, []]);
+    expect(said(refused)).toMatch(/ctl1 has \d+ MiB free under .*\(host\.disk-space\).*--ignore-host-checks/);
     expect(failed.code).toBe(4);
-    expect(text).toMatch(/ctl1: .*(No space left on device|space left)/);
+    expect(failed.stdout).toMatch(/ctl1: .*(No space left on device|space left)/);
     expect(torn).toBe('');
   });
 
