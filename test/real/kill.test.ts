@@ -82,11 +82,12 @@ it(
 
 async function killOne(kill: Kill, nth: number, delay: number): Promise<void> {
   let seen = 0;
-  let planned = 0;
+  let isLocked = false;
   const { ended } = cluster.startApply((event, child: ChildProcess) => {
-    if (event.event === 'plan-ready') planned += 1;
-    // Events count from the plan that is made under the lock; the lock itself comes before it.
-    if ((planned < 2 && kill.at !== 'lock') || !kill.matches(event)) return;
+    // Events count from the lock. The plan under the lock is announced only if it differs from the first.
+    const counts = isLocked || kill.at === 'lock';
+    isLocked ||= event.event === 'lock';
+    if (!counts || !kill.matches(event)) return;
     seen += 1;
     if (seen === nth) setTimeout(() => child.kill('SIGKILL'), delay);
   });
