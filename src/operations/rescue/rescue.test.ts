@@ -189,6 +189,11 @@ it('copies ephemeral disks, or says that it cannot', async () => {
   expect(await rescue('b', { ceph: undefined })).toContain('(20 GiB) is NOT copied');
 });
 
+it('says that the state of a TPM is left behind', async () => {
+  Object.assign(servers[0] ?? {}, { metadata: { 'hastack-tpm': 'true' } });
+  expect(await rescue('a')).toContain('its TPM is NOT copied');
+});
+
 it('notices a deleted flavor before copying, and takes another', async () => {
   Object.assign(servers[0] ?? {}, { flavor: { id: 'deleted', vcpus: 2, ram: 4096 } });
   await expect(rescue('a')).rejects.toThrow('(2 vCPU, 4096 MiB) has been deleted');

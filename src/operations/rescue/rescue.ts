@@ -4,6 +4,7 @@
 import { notYet, ready, waitUntil } from '../../lib/poll.ts';
 import type { Clock } from '../../model/clock.ts';
 import { HastackError } from '../../model/error.ts';
+import { TPM_MARK } from '../../model/pinned.ts';
 import { listAll } from '../../openstack/pages.ts';
 import type { Session } from '../../openstack/session.ts';
 import { withVisits } from '../cloud/visits.ts';
@@ -82,6 +83,7 @@ async function copyDisks(
   const ephemeral = (await ceph?.ephemeral(lost.id)) ?? [];
   if (ephemeral.length === 0 && lost.size.ephemeral > 0)
     tell(`its ephemeral disk (${lost.size.ephemeral} GiB) is NOT copied: it is not in a Ceph of this cluster`);
+  if (TPM_MARK in lost.metadata) tell('the state of its TPM is NOT copied: BitLocker will ask for the recovery key');
   tell(`copying the disk of ${lost.name}`);
   const system = lost.system === undefined ? await novaDisk('') : await copyVolume(copies, lost.system);
   if (lost.image !== undefined && !(await bootLike(copies, system, lost.image)))
