@@ -2,6 +2,7 @@
 // on, `lab down` removes everything. Needs root; the base image should be in the cache (lab.test.ts makes it).
 import { spawn } from 'node:child_process';
 import { rm, stat } from 'node:fs/promises';
+import { createInterface } from 'node:readline';
 import { describe, expect, it } from 'vitest';
 import { consoleRun } from '../../src/lab/console.ts';
 import { openLab } from '../../src/lab/context.ts';
@@ -16,14 +17,7 @@ describe('a lab that is killed while it comes up', () => {
     async (seconds) => {
       const stateDir = await scratch();
       const options = optionsFor(`killed-${String(seconds).replace('.', '-')}`, 82, stateDir);
-      const program = new URL('./support/lab-up.mjs', import.meta.url).pathname;
-      const child = spawn(
-        process.execPath,
-        [program, JSON.stringify({ cluster: options.cluster, stateDir, bare: true })],
-        { stdio: 'ignore' },
-      );
-      await systemClock.sleep(seconds * 1000);
-      child.kill('SIGKILL');
+      await killLabUp(options, seconds);
       const lab = await labUp({ ...options, bare: true }).catch(async (error: unknown) => {
         await labDown(await openLab(options));
         throw error;
@@ -44,14 +38,7 @@ describe('a lab that is killed while it comes up', () => {
     async (seconds) => {
       const stateDir = await scratch();
       const options = optionsFor('killed', 83, stateDir);
-      const program = new URL('./support/lab-up.mjs', import.meta.url).pathname;
-      const child = spawn(
-        process.execPath,
-        [program, JSON.stringify({ cluster: options.cluster, stateDir, bare: true })],
-        { stdio: 'ignore' },
-      );
-      await systemClock.sleep(seconds * 1000);
-      child.kill('SIGKILL');
+      await killLabUp(options, seconds);
       const lab = await openLab(options);
       const { ino } = await stat(lab.names.netnsPath).catch(() => ({ ino: -1 }));
       await labDown(lab);
@@ -61,3 +48,14 @@ describe('a lab that is killed while it comes up', () => {
     2 * MINUTES,
   );
 });
+
+async function killLabUp({ cluster, stateDir }: ReturnType<typeof optionsFor>, seconds: number): Promise<void> {
+  const program = new URL('./support/lab-up.mjs', import.meta.url).pathname;
+  const child = spawn(process.execPath, [program, JSON.stringify({ cluster, stateDir, bare: true })], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  expect((await lines.next()).value).toBe('loaded');
+  await systemClock.sleep(seconds * 1000);
+  child.kill('SIGKILL');
+}

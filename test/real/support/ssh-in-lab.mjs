@@ -1,7 +1,7 @@
 // One script over the OpenSSH transport, from inside a lab: node ssh-in-lab.mjs JSON, where JSON has the options of
 // the transport, the host and the text of the script. Prints its output.
-import { opensshTransport } from '../../../build/remote/openssh.js';
-import { systemClock } from '../../../build/lib/system-clock.js';
+import { opensshTransport } from '../../../src/remote/openssh.ts';
+import { systemClock } from '../../../src/lib/system-clock.ts';
 
 const { host, text, ...options } = JSON.parse(process.argv[2] ?? '{}');
 const session = await opensshTransport({ ...options, clock: systemClock }).connect(host);
