@@ -74,7 +74,7 @@ rows:
     - [
         NOVA_PCI_PASSTHROUGH_WHITELIST,
         '.*',
-        'PCI devices for instances: write the options below config: { nova.conf: ... }',
+        'PCI devices for instances: list them under services.nova.pci',
       ]
     - [EXCLUDE_SERVERS, '.*', 'servers that were left as they are: `hastack apply --limit` takes the others']
     - [

@@ -23,7 +23,7 @@ export const simulateCommand = command<SimulateFlags, [string]>({
   description: [
     'For every failure (host, disk, NIC, switch, rack, power feed, process dead or frozen, external services; with',
     '--failures 2 every pair) and everything users do: unaffected, interrupted for about N seconds, or down, and why.',
-    'Includes services that hastack does not deploy. Contacts no host. Exits 1 when an availability target is missed.',
+    'Contacts no host. Exits 1 when an availability target is missed.',
   ].join('\n'),
   examples: [
     { command: 'hastack simulate', does: 'single failures of ./cluster.yaml' },

@@ -62,7 +62,7 @@ function commonSections(ctx: HostContext): ConfigTree {
     api_settings: {
       enabled_provider_drivers: providers.map(({ name, description }) => `${name}:${description}`).join(','),
       default_provider_driver: providers[0]?.name ?? '',
-      // It needs Barbican for the certificates.
+      // Octavia is not set up to read certificates from Barbican.
       allow_tls_terminated_listeners: false,
     },
     driver_agent: { enabled_provider_agents: agents.join(','), provider_agent_shutdown_timeout: 10 },
