@@ -41,12 +41,14 @@ describe.skipIf(TWINS === undefined)('an upgrade to the real 2026.1', { timeout:
     const admin = stockClient(lab, undefined, ['--os-compute-api-version=2.74']);
     onTestFinished(() => admin.close());
     const { ids } = (await loadState(lab)) ?? {};
-    const create = `server create --image ${ids?.['private-image']} --flavor resident --network ${ids?.['home']}`;
+    await admin.run('flavor create --ram 128 --disk 1 mixed');
+    const create = `server create --image ${ids?.['private-image']} --flavor mixed --network ${ids?.['home']}`;
     for (const host of ['cmp1', 'cmp2']) await admin.run(`${create} --host ${host} on-${host}`);
     for (const host of ['cmp1', 'cmp2']) await admin.wait(`server show on-${host}`, 'ACTIVE');
     await admin.run('server migrate --live-migration on-cmp2');
     expect(await admin.wait('server show on-cmp2', 'ACTIVE')).toMatchObject({ 'OS-EXT-SRV-ATTR:host': 'cmp1' });
     await admin.run('server delete --wait on-cmp1 on-cmp2');
+    await admin.run('flavor delete mixed');
   });
 
   it("step 3: finishes, and the tenant's guest has never rebooted", async () => {
