@@ -112,12 +112,12 @@ function lockFile(lab: Lab): string {
 /** The compiled program; when this runs from the sources (tests), the one that was built from them. */
 function programFile(): string {
   const beside = fileURLToPath(new URL('./supervisor-main.js', import.meta.url));
-  const built = beside.replace(/\/src\/lab\//, '/build/lab/');
+  const built = beside.replace(/\/src\/lab\//, '/dist/');
   const found = [beside, built].find((file) => existsSync(file));
   if (found !== undefined) return found;
   throw new HastackError({
     code: 'environment',
     message: 'the lab supervisor is not built',
-    hint: 'run `npm run build`',
+    hint: 'run `./hastack --version`, which builds it',
   });
 }
