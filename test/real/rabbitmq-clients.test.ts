@@ -81,6 +81,18 @@ it.skipIf(TWINS === undefined)('a client skips a removed broker', { timeout: 10 
   expect(await output(STOCK_PYTHON)).toContain("certificate is not valid for '127.0.0.9'");
 });
 
+it.skipIf(TWINS === undefined)('a renamed process gets a new reply queue', { timeout: MINUTES }, async () => {
+  const program = `import os
+from oslo_messaging._drivers.amqpdriver import QManager
+for name in "conductor", "Thread-1 (poll)":
+    with open("/proc/self/comm", "w") as comm: comm.write(name)
+    print(QManager("ctl1", "renamed").get())
+os.remove("/dev/shm/ctl1_renamed_qmanager")`;
+  const names = async (python: string) => on('ctl1', `OSLO_LOCK_PATH=/run setsid -w ${python} ${sh`-c ${program}`}`);
+  expect(await names('python3')).toBe('ctl1:renamed:1\nctl1:renamed:2\n');
+  expect(await names(STOCK_PYTHON)).toBe('ctl1:renamed:1\nctl1:renamed:1\n');
+});
+
 it.skipIf(TWINS === undefined)('recover replaces a stale replica', { timeout: 10 * MINUTES }, async () => {
   await installListener('rpc-echo.py');
   onTestFinished(async () => {
