@@ -42,7 +42,7 @@ const opened = async (root: string): Promise<Secrets> =>
 const sums = (secrets: Secrets, names: readonly string[]): readonly string[] =>
   names.map((name) => `${createHash('sha256').update(secrets.get(name)).digest('hex')}  ${name}`);
 
-describe.each(promisingVersions())('what %s stored', (version) => {
+describe.each(promisingVersions('state'))('what %s stored', (version) => {
   const stored = join(PROMISES, version);
   const expected = readFileSync(join(stored, 'secrets.sha256'), 'utf8').trimEnd().split('\n');
   const names = expected.map((line) => line.slice(66));
