@@ -16,6 +16,7 @@ import { clusterComponents } from '../../../src/run/desired.ts';
 import { WHAT_IS_DUE, ensureIdentity } from '../../../src/run/identity/identity.ts';
 import { requireCluster } from '../../../src/spec/check.ts';
 import { loadSpec } from '../../../src/spec/load.ts';
+import { keptRingShape } from '../../../src/store/ring-shape.ts';
 import { openSecrets } from '../../../src/store/secrets.ts';
 import type { Secrets } from '../../../src/store/secrets.ts';
 import { PROMISES, promisingVersions } from '../../support/surface.ts';
@@ -42,7 +43,7 @@ const opened = async (root: string): Promise<Secrets> =>
 const sums = (secrets: Secrets, names: readonly string[]): readonly string[] =>
   names.map((name) => `${createHash('sha256').update(secrets.get(name)).digest('hex')}  ${name}`);
 
-describe.each(promisingVersions('state'))('what %s stored', (version) => {
+describe.each(promisingVersions())('what %s stored', (version) => {
   const stored = join(PROMISES, version);
   const expected = readFileSync(join(stored, 'secrets.sha256'), 'utf8').trimEnd().split('\n');
   const names = expected.map((line) => line.slice(66));
@@ -114,4 +115,8 @@ describe.each(promisingVersions('state'))('what %s stored', (version) => {
     expect(leafFacts(caCertificate).notAfter).toBeGreaterThan(first);
     expect(keeper.get('ca/key')).toBe(key);
   });
+});
+
+it("reads the shape of Swift's rings that 5437aca7 stored", () => {
+  expect(keptRingShape(join(PROMISES, '5437aca7', 'state'))).toEqual({ replicas: 3, partitionPower: 8 });
 });
