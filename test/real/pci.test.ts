@@ -39,9 +39,7 @@ describe.skipIf(TWINS === undefined)('a PCI card', { timeout: 40 * MINUTES }, ()
     expect(await on('cmp1', `cat /proc/cmdline; readlink ${CARD}/driver`)).toMatch(/iommu=pt.*\n.*\/vfio-pci\n/);
     expect(await shown('maintenance', '--lab')).not.toContain('with new parameters');
     expect(JSON.stringify(await json('check', '--hosts'))).not.toContain('host.pci-devices');
-    // With the twins' userspace switch, ifupdown gives the tunnel NIC its address back after Open vSwitch has moved it.
-    const { changes } = await json<Plan>('plan');
-    expect(changes.map(({ resource }) => resource).filter((each) => each !== 'run:ovs-links')).toEqual([]);
+    expect((await json<Plan>('plan')).changes).toEqual([]);
   });
 
   it('step 3: appears in one guest, which then keeps its host from a reboot', async () => {

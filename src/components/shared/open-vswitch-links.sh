@@ -14,10 +14,13 @@ no_ipv6() {
   ip -6 -o address show dev "$1" scope global permanent | grep -q . && return 0
   [ "$mode" != check ] && echo 1 >"$setting" || rc=1
 }
-# The address goes from the interface to the bridge.
+# The address goes from the interface to the bridge. ifupdown adds it to the interface again at each boot. That is no
+# drift: both have one MAC address, and the routes below keep tunnels on the bridge.
 move() {
-  ip -o address show dev "$2" 2>/dev/null | grep -qF " $3 " && ! ip -o address show dev "$1" | grep -qF " $3 " && return 0
-  [ "$mode" = check ] && { rc=1; return 0; }
+  if [ "$mode" = check ]; then
+    ip -o address show dev "$2" 2>/dev/null | grep -qF " $3 " || rc=1
+    return 0
+  fi
   # Never without it: the bridge may be missing.
   ip address replace "$3" dev "$2" || { rc=1; return 0; }
   ip address del "$3" dev "$1" 2>/dev/null
