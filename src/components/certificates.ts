@@ -95,11 +95,14 @@ interface Certificates {
 /** Also after somebody else wrote the files. A service that does not run reads them when it starts. */
 function takeUp({ unit, command }: TakingUp, { files: paths, contents }: Certificates): Resource {
   const name = `certificates-of-${unit}`;
+  // A target has no MainPID.
+  const runs = unit.endsWith('.target')
+    ? sh`systemctl is-active --quiet -- ${unit}`
+    : sh`[ "$(systemctl show -P MainPID -- ${unit})" != 0 ]`;
   return runOnce({
     name,
     stamp: sha256Hex(contents.join('')),
     unless: sh`[ -z "$(find ${paths} -newer ${runStampPath(name)})" ]`,
-    script: `${sh`[ "$(systemctl show -P MainPID -- ${unit})" != 0 ]`} || exit 0
-${command ?? reloadUnitScript(unit)}`,
+    script: `${runs} || exit 0\n${command ?? reloadUnitScript(unit)}`,
   });
 }
