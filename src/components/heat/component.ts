@@ -5,18 +5,16 @@ import limits from '#programs/oslo/tenant_limits/heat.py';
 import { component } from '../../model/component.ts';
 import type { ClusterContext, ComponentStep, HostContext } from '../../model/component.ts';
 import type { Resource } from '../../model/resource.ts';
-import { sh } from '../../remote/shell.ts';
 import { configFile } from '../../resources/config-file.ts';
 import { keystoneDomain, keystoneRole, keystoneRoleAssignment, keystoneUser } from '../../resources/keystone.ts';
-import { runOnce } from '../../resources/run.ts';
 import { accounts, workersOf } from '../oslo/accounts.ts';
 import { adminAuth } from '../oslo/admin.ts';
-import { answersOnHost, apiGroup } from '../oslo/api-group.ts';
+import { answersOnHost, apiGroup, servedAt } from '../oslo/api-group.ts';
 import { DATABASE_CLIENT } from '../oslo/database.ts';
 import { schema } from '../oslo/db-sync.ts';
 import { apiRule, workerRule } from '../oslo/failure.ts';
 import { purgeTimer } from '../oslo/purge.ts';
-import { CA_FILE, locks } from '../oslo/sections.ts';
+import { locks } from '../oslo/sections.ts';
 import { tenantLimits } from '../oslo/tenant-limits.ts';
 import { workerGroup, workerHealth, workerUnit } from '../oslo/worker-group.ts';
 import { wsgiIni, wsgiUnit } from '../oslo/wsgi-api.ts';
@@ -156,12 +154,5 @@ function stackDomain(ctx: ClusterContext): readonly Resource[] {
 
 /** The catalogue's address has a place for the project in it; the versions at the root are for everybody. */
 function served(ctx: ClusterContext): Resource {
-  const url = new URL(ctx.endpointUrl('orchestration', 'internal'));
-  const ask = sh`curl -sf -m 3 -o /dev/null --cacert ${CA_FILE} ${`${url.origin}/healthcheck`}`;
-  return runOnce({
-    name: `${NAME}-served`,
-    unless: ask,
-    script: `deadline=60\nuntil ${ask}; do\n  deadline=$((deadline - 1)); [ "$deadline" -gt 0 ] || { echo 'the internal VIP does not serve it' >&2; exit 1; }\n  sleep 1\ndone\n`,
-    timeout: 270,
-  });
+  return servedAt(NAME, `${new URL(ctx.endpointUrl('orchestration', 'internal')).origin}/healthcheck`);
 }

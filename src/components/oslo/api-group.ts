@@ -17,7 +17,7 @@ export const API_START_TIMEOUT = 300;
 const DRAIN_DEADLINE = 20;
 /** Seconds a balancer may take to find a server up again. */
 const UP_DEADLINE = 30;
-const SERVED_DEADLINE = 60;
+const SERVED_DEADLINE = 120;
 
 export interface ApiGroupOptions {
   readonly id: string;
@@ -121,12 +121,22 @@ exit 1
  * What follows in the component may then use the API.
  */
 export function servedThroughVip(ctx: ClusterContext, name: string, serviceType: string): Resource {
-  const ask = sh`curl -sf -m 3 -o /dev/null --cacert ${CA_FILE} ${ctx.endpointUrl(serviceType, 'internal')}`;
+  return servedAt(name, ctx.endpointUrl(serviceType, 'internal'));
+}
+
+/** The check after the wait is a single request, and an API that has just started on a busy host takes over 3 s. */
+export function servedAt(name: string, url: string): Resource {
+  const ask = sh`curl -sf --connect-timeout 3 -m 10 -o /dev/null --cacert ${CA_FILE} ${url}`;
   return runOnce({
     name: `${name}-served`,
     unless: ask,
-    script: `deadline=${SERVED_DEADLINE}\nuntil ${ask}; do\n  deadline=$((deadline - 1)); [ "$deadline" -gt 0 ] || { echo 'the internal VIP does not serve it' >&2; exit 1; }\n  sleep 1\ndone\n`,
-    timeout: SERVED_DEADLINE * 4 + 30,
+    script: `end=$(($(date +%s) + ${SERVED_DEADLINE}))
+until ${ask}; do
+  [ "$(date +%s)" -lt "$end" ] || { echo 'the internal VIP does not serve it' >&2; exit 1; }
+  sleep 1
+done
+`,
+    timeout: SERVED_DEADLINE + 30,
   });
 }
 
