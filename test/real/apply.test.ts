@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment, HOSTS } from './support/deployment.ts';
 import { adminApi } from './support/admin-api.ts';
 import { differences, files, invocations } from './support/evidence.ts';
+import { suspendAutomaticBootstrap } from './support/galera-rejoin.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
 import { missingKeys } from '../support/surface.ts';
 
@@ -282,8 +283,9 @@ describe('a host that is away', () => {
   });
 });
 
-describe('a power cut of all hosts', () => {
+describe('a power cut of all hosts, without automatic recovery', () => {
   const ROWS = 500;
+  beforeAll(async () => suspendAutomaticBootstrap(async (script) => cluster.onAll(script)));
 
   it('does not end status --watch, which says who is back and what is back there', async () => {
     const statements = `CREATE DATABASE ledger; USE ledger; CREATE TABLE entries (id INT PRIMARY KEY);

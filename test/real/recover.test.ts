@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment, HOSTS } from './support/deployment.ts';
 import { allHear, copies, listen, openAccount } from './support/fan-out.ts';
+import { suspendAutomaticBootstrap } from './support/galera-rejoin.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
 
 const ROWS = 500;
@@ -32,6 +33,8 @@ describe('a healthy cluster', () => {
 });
 
 describe('a power cut of all hosts at once', () => {
+  beforeAll(async () => suspendAutomaticBootstrap(async (script) => cluster.onAll(script)));
+
   it('is only described by a dry run', async () => {
     await powerCut();
     const { code, report } = await cluster.recover('--dry-run');
@@ -88,6 +91,8 @@ describe('a primary component that only this machine cannot reach', () => {
 });
 
 describe('members of two clusters', () => {
+  beforeAll(async () => suspendAutomaticBootstrap(async (script) => cluster.onAll(script)));
+
   it('are refused, and both are named', async () => {
     await powerCut();
     await cluster.on('ctl3', ANOTHER_CLUSTER, 300);

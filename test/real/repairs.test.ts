@@ -11,6 +11,7 @@ import { sh } from '../../src/remote/shell.ts';
 import { accounts } from './support/cloud-steps.ts';
 import { HOSTS } from './support/deployment.ts';
 import { earlierRelease } from './support/earlier-release.ts';
+import { suspendAutomaticBootstrap } from './support/galera-rejoin.ts';
 import { MINUTES, scratch } from './support/lab-tools.ts';
 import { TWINS } from './support/running-twins.ts';
 import { BOOT_ID_FILE } from './support/tenant/records.ts';
@@ -20,7 +21,6 @@ import { soon } from './support/twin-cloud.ts';
 const DATABASE = `repairs_${process.pid}`;
 const LEDGER = `${DATABASE}.ledger`;
 const MANAGED_FILE = '/etc/security/limits.d/60-hastack.conf';
-const REJOIN_DROP_IN = '/etc/systemd/system/hastack-galera-rejoin.service.d/repairs-test.conf';
 
 let cloud: TestCloud;
 /** Keystone's projects and users as first deployed. */
@@ -56,7 +56,7 @@ describe('three controllers deployed by the last release', { timeout: 20 * MINUT
 
   it('recover restarts the database after a total power cut', async () => {
     const rows = await write('before the power cut');
-    await suspendAutomaticBootstrap();
+    onTestFinished(await suspendAutomaticBootstrap(onAll));
     for (const state of ['off', 'on'])
       await Promise.all(HOSTS.map(async (host) => cloud.hastack(`lab power ${state} ${host} --spec`)));
     for (const host of HOSTS) await expect(rowsOn(host)).rejects.toThrow(/Can't connect/);
@@ -109,14 +109,7 @@ async function expectIntact(rows: readonly string[]): Promise<void> {
   expect(await accounts(cloud)).toEqual(expect.arrayContaining([...deployedAccounts]));
 }
 
-/** Until the test ends. Once all members are back, galera-rejoin would bootstrap them and leave nothing for `recover`. */
-async function suspendAutomaticBootstrap(): Promise<void> {
-  const dropIn = '[Service]\nExecStart=\nExecStart=/bin/true\n';
-  onTestFinished(async () => {
-    for (const host of HOSTS) await on(host, `rm -f ${REJOIN_DROP_IN}; systemctl daemon-reload`);
-  });
-  for (const host of HOSTS) await on(host, sh`printf %s ${dropIn} | install -Dm644 /dev/stdin ${REJOIN_DROP_IN}`);
-}
+const onAll = async (script: string) => Promise.all(HOSTS.map(async (host) => on(host, script)));
 
 /** Returns all rows, with the new one. */
 async function write(entry: string): Promise<readonly string[]> {

@@ -60,8 +60,9 @@ handle_running() {
   esac
   if ! primary_peer; then
     lasted "$SETTLE_SECONDS" all_peers_wait && restart_server 'all members are reachable and none is Primary'
-  elif [ "${status%Disconnected}" = "$status" ]; then
-    # A disconnected member may have been voted inconsistent; its data are left for the operator.
+  elif [ "${status%Disconnected}" = "$status" ] || is_position "$(grastate uuid):0"; then
+    # A failed IST disconnects a member until it restarts. One that was voted inconsistent has lost the UUID in
+    # grastate.dat; its data are left for the operator.
     lasted "$OUTSIDE_SECONDS" primary_peer && restart_server 'it has not merged into the Primary component'
   fi
 }

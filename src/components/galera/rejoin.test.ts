@@ -112,6 +112,12 @@ describe('running members', LONG, () => {
     expect(await cluster.rounds(1)).toEqual(['restart ctl2']);
   });
 
+  it('restart after a failed IST, but not after they were voted inconsistent', async () => {
+    const inconsistent = member('disconnected', 1, NONE);
+    const cluster = await FakeCluster.of(member('primary', 9), member('disconnected', 1), inconsistent);
+    expect(await cluster.rounds(4, { seconds: 30 })).toEqual(['restart ctl2']);
+  });
+
   it('are not joined by members that a restore has stopped', async () => {
     const held = (state: State): Member => ({ ...member(state, 1), 'galera-hands-off': '' });
     const cluster = await FakeCluster.of(member('primary', 9), held('gated'), held('failed'));

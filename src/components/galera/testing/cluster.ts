@@ -16,6 +16,7 @@ const ADDRESSES = ['127.0.0.1', '127.0.0.2', '127.0.0.3'];
 const STATES = {
   primary: { unit: 'active running success', status: 'Primary' },
   nonPrimary: { unit: 'active running success', status: 'non-Primary' },
+  disconnected: { unit: 'active running success', status: 'Disconnected' },
   frozen: { unit: 'active running success', status: 'frozen' },
   starting: { unit: 'activating start success', status: 'frozen' },
   gated: { unit: 'inactive dead exec-condition', status: 'down' },
