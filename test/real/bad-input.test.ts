@@ -39,13 +39,13 @@ describe('hosts that cannot be reached', () => {
     expect(text).toMatch(/hint|Is the host on/);
   });
 
-  it('one of them, before anything is formed: exit 4, nothing formed, the host is named', async () => {
+  it('one of them, before the first apply: exit 3, nothing changed, the host is named', async () => {
     await cluster.change('power', 'off', 'ctl3');
     const failed = await cluster.apply();
     const text = said(failed);
     await cluster.change('power', 'on', 'ctl3');
-    expect([failed.code, failed.changed]).toEqual([4, []]);
-    expect(text).toMatch(/ctl3 cannot be read/);
+    expect([failed.code, failed.changed]).toEqual([3, []]);
+    expect(text).toMatch(/a first apply needs every control host.*: ctl3: /);
   });
 
   it('a wrong key: exit 3', async () => {
@@ -81,9 +81,8 @@ describe('hosts that cannot be reached', () => {
     expect(all.code).toBe(3);
     expect(said(all)).toMatch(/host key of \S+ has CHANGED; nothing was sent/);
     expect(said(all)).toMatch(/ssh-keygen -R/);
-    expect([one.code, one.changed]).toEqual([4, []]);
-    expect(said(one)).toMatch(/ctl1/);
-    expect(JSON.stringify(one.events)).toMatch(/has CHANGED/);
+    expect([one.code, one.changed]).toEqual([3, []]);
+    expect(said(one)).toMatch(/a first apply needs every control host.*: ctl1: the host key of \S+ has CHANGED/);
   });
 });
 
