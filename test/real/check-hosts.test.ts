@@ -44,7 +44,9 @@ describe('check --hosts on three bare twins', () => {
     const { cluster } = layTwinProfile(real, { aptProxy: packageProxyUrl(real) });
     const stateDir = join(directory, '.hastack', 'looked-at', 'lab');
     await mkdir(stateDir, { recursive: true });
-    lab = await labUp({ cluster, stateDir, bare: true, diskGiB: 6, clock: systemClock, random: systemRandom });
+    // With the lab's default, host.reserved-memory warns.
+    const size = { diskGiB: 6, memoryMiB: 4096 };
+    lab = await labUp({ cluster, stateDir, bare: true, ...size, clock: systemClock, random: systemRandom });
   }, 10 * MINUTES);
 
   afterAll(async () => {
