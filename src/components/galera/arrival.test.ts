@@ -54,10 +54,10 @@ describe('a member that is being taken in', () => {
 });
 
 describe('a start', () => {
-  const start = (state: string) =>
+  const start = (state: string, ends = 'return 124') =>
     runShell(`systemctl() { case "$*" in *ActiveState\\ mariadb*) echo ${state} ;; esac; }
 journalctl() { :; }
-timeout() { return 124; }
+timeout() { ${ends}; }
 ${startMember('echo stopped')}`);
 
   it('that takes long is left to the member', () => {
@@ -66,6 +66,12 @@ ${startMember('echo stopped')}`);
 
   it('that finishes just after the wait has succeeded', () => {
     expect(start('active')).toMatchObject({ code: 0, stdout: '' });
+  });
+
+  it('that failed is reported although the next attempt has begun', () => {
+    const fails =
+      'echo Job for mariadb.service failed because the control process exited with error code. >&2; return 1';
+    expect(start('activating', fails)).toMatchObject({ code: 1, stdout: 'stopped\n' });
   });
 
   it('that failed is cleaned up after, and says why', () => {

@@ -37,7 +37,9 @@ export function startMember(otherwise: string): string {
   return `said=$(mktemp); trap 'rm -f "$said"' EXIT
 if ! (${startUnitScript({ name: 'mariadb', startTimeout: START_SECONDS })}
 ) 2>"$said"; then
-  case $(systemctl show -P ActiveState mariadb.service) in activating | active) exit 0 ;; esac
+  # After an error, galera-rejoin may already be trying again.
+  grep -q '^Job for .* exited with error code' "$said" ||
+    case $(systemctl show -P ActiveState mariadb.service) in activating | active) exit 0 ;; esac
   cat "$said" >&2
   ${otherwise}
   exit 1
