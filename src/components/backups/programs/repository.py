@@ -159,14 +159,19 @@ class Repository:
     def restic(self, *words: str, seconds: float = float("inf"), patience: float | None = None,
                watch: Watch | None = None, output: IO[bytes] | None = None, directory: Path | None = None,
                fatal: tuple[str, ...] = ()) -> str:
-        with tempfile.TemporaryFile("w+") as out, tempfile.NamedTemporaryFile("a") as errors:
-            process = subprocess.Popen(self.command(words), env=self.environment, stdin=subprocess.DEVNULL,
+        with (tempfile.TemporaryFile("w+") as out, tempfile.NamedTemporaryFile("a") as errors,
+              tempfile.NamedTemporaryFile("r", errors="replace") as ssh_log):
+            # restic can exit before it has passed on what ssh said.
+            command = [f"{word} -E {ssh_log.name}" if word.startswith("--option=sftp.args=") else word
+                       for word in self.command(words)]
+            process = subprocess.Popen(command, env=self.environment, stdin=subprocess.DEVNULL,
                                        stdout=output or out, stderr=errors, cwd=directory, process_group=0)
             try:
                 self.wait(process, Path(errors.name), seconds, patience or PATIENCE, watch)
             finally:
                 stop(process)
-            said = Path(errors.name).read_text(errors="replace")
+            said = "".join(f"subprocess ssh: {line}" for line in ssh_log)
+            said += Path(errors.name).read_text(errors="replace")
             if process.returncode != 0:
                 raise self.failure(process.returncode, said)
             if warnings := [line for line in said.splitlines() if line.startswith(fatal)]:

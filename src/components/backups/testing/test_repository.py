@@ -144,7 +144,8 @@ class RepositoryTest(Bench):
             self.assertIn("changed during the backup", self.back_up()[0])
         until("the volume is still open", 5, lambda: not succeeds("pgrep", "-r", "R,S", "qemu-nbd"))
         subjects = report.status(self.settings, self.records)["subjects"]
-        self.assertEqual([each["notCovered"] for each in subjects if each["notCovered"]], ["it is encrypted"])
+        self.assertEqual([each["notCovered"] for each in subjects if each["notCovered"]],
+                         ["it is encrypted with a key outside Barbican"])
 
     def test_another_host_finishes_a_killed_run(self) -> None:
         volume, path = self.file_volume(2)
