@@ -1,7 +1,7 @@
 // What `hastack recover` does beyond the database, on twins that are really broken: RabbitMQ frozen, forgotten and without
 // the member that stopped last; an address on two hosts; a hanging service. Needs root and the lab's packages. One lab
 // for the file; the tests follow on each other, and each leaves a healthy cluster.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { RecoverReport } from '../../src/operations/recover/report.ts';
 import { Deployment, HOSTS } from './support/deployment.ts';
 import { MINUTES, say, until } from './support/lab-tools.ts';
@@ -27,6 +27,9 @@ describe('a healthy cluster', () => {
 
 describe('RabbitMQ', () => {
   it('partitioned by a freeze: only the frozen member is restarted', async () => {
+    // The timer would heal it first.
+    await cluster.onAll('systemctl stop hastack-rabbitmq-rejoin.timer');
+    onTestFinished(async () => void (await cluster.onAll('systemctl start hastack-rabbitmq-rejoin.timer')));
     // Longer than net_ticktime (10 s) and a quarter.
     await cluster.on('ctl3', 'pkill -STOP -x beam.smp; sleep 20; pkill -CONT -x beam.smp');
     await until('the members run apart', 60, async () => (await mnesiaOn('ctl3')) !== (await mnesiaOn('ctl1')));
