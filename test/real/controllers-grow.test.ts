@@ -110,7 +110,7 @@ describe.skipIf(TWINS === undefined)('three controllers', { timeout: 90 * MINUTE
     const starts = async () =>
       Promise.all(hostsWith('control').map(async (host) => on(host, 'systemctl show -P InvocationID mariadb')));
     const before = await starts();
-    await underWrites(async () => shown('restart', '--lab', 'galera', resized()));
+    await underWrites(async () => shown('restart', '--lab', 'galera', resized()), 50);
     expect((await starts()).filter((id) => before.includes(id))).toEqual([]);
   });
 

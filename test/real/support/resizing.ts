@@ -202,8 +202,11 @@ export async function expectNoRecords(hosts: readonly string[]): Promise<void> {
   expect([...new Set(mapped.trim().split('\n'))].toSorted()).toEqual(hostsWith('compute').toSorted());
 }
 
-/** Numbered rows through the VIP; afterwards every controller must have each one that was acknowledged. */
-export async function underWrites(act: () => Promise<void>): Promise<void> {
+/**
+ * Numbered rows through the VIP; afterwards every controller must have each one that was acknowledged.
+ * `everyMs`: five controllers leave little CPU time.
+ */
+export async function underWrites(act: () => Promise<void>, everyMs = 400): Promise<void> {
   const lab = await labOf(SPEC);
   const [password, file] = [randomUUID(), join(lab.stateDir, 'proof-password')];
   writeFileSync(file, password, { mode: 0o600 });
@@ -217,8 +220,7 @@ GRANT INSERT ON proof.* TO proof@'%' IDENTIFIED BY '${password}';`;
     vip,
     'proof',
     file,
-    // Milliseconds between rows: five controllers leave little CPU time.
-    '400',
+    String(everyMs),
   ]);
   const writer = spawn(program, words, { stdio: ['ignore', 'pipe', 'inherit'] });
   const told = textOf(writer.stdout);
