@@ -25,6 +25,7 @@ interface Options {
 export class TestCloud {
   readonly original: string;
   readonly #copy: string;
+  #changed = false;
 
   private constructor(original: string) {
     this.original = original;
@@ -73,6 +74,7 @@ export class TestCloud {
     const spec = parseDocument(await readFile(this.#copy, 'utf8'));
     edit(spec);
     await writeFile(this.#copy, spec.toString());
+    this.#changed = true;
     await this.hastack('apply --cloud --yes');
   }
 
@@ -94,9 +96,8 @@ export class TestCloud {
       return rm(dirname(this.original), { recursive: true });
     }
     say(`the twins keep running: HASTACK_TWINS=${this.original}`);
-    const edited = !(await readFile(this.#copy)).equals(await readFile(this.original));
     await copyFile(this.original, this.#copy);
-    if (edited) await this.hastack('apply --cloud --yes');
+    if (this.#changed) await this.hastack('apply --cloud --yes');
     await rm(this.#copy);
   }
 }
