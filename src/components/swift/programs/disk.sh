@@ -100,8 +100,6 @@ disk_apply() {
   systemctl restart -- "$mount_unit"
   mountpoint -q -- "$mount_point"
   disk_mark "$mount_point"
-  chown swift:swift -- "$mount_point"
-  chmod 0750 -- "$mount_point"
   systemctl -q enable -- "$mount_unit"
 }
 
@@ -119,7 +117,10 @@ disk_format() {
 }
 
 # Swift's mount_check accepts this file in place of a mount point on a device of its own.
+# Ownership first: a replacement counts as in service once it has the mark.
 disk_mark() {
+  chown swift:swift -- "$1"
+  chmod 0750 -- "$1"
   rm -f -- "$1/.ismount.new"
   echo "$uuid" >"$1/.ismount.new"
   sync -- "$1/.ismount.new"
