@@ -88,6 +88,7 @@ describe("Swift's rings", { timeout: 240_000 }, () => {
     expect(await hosts.run('plan', without)).toMatch(/^refuse a:d1 /);
     expect(await hosts.run('health', draining)).toMatch(/^draining d1/);
     hosts.remove('a', `srv/node/d1/${OBJECT}`);
+    hosts.write('a', 'srv/node/d1/objects/auditor_status_ALL.json', '{}');
     expect(await hosts.run('health', draining)).toBe('version 2; drained: d1');
     expect(await hosts.run('plan', without)).toMatch(/^change version 3 moves nothing/);
     await hosts.run('apply', without);

@@ -45,9 +45,9 @@ def raw_size(path: str) -> int:
 
 
 def holds_data(disk: Path) -> bool:
-    """Locks and hash caches stay behind in partitions that have moved away."""
+    """Locks and hash caches stay behind in partitions that have moved. The auditor keeps its progress on every disk."""
     return any(
-        not name.startswith((".lock", "hashes."))
+        not name.startswith((".lock", "hashes.", "auditor_status_"))
         for directory in DATA_DIRECTORIES for _, _, names in os.walk(disk / directory) for name in names
     )
 
