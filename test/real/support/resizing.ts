@@ -204,7 +204,7 @@ export async function expectNoRecords(hosts: readonly string[]): Promise<void> {
 
 /**
  * Numbered rows through the VIP; afterwards every controller must have each one that was acknowledged.
- * `everyMs`: five controllers leave little CPU time.
+ * `everyMs` is the pause between rows. Its default is long because five controllers leave little CPU time.
  */
 export async function underWrites(act: () => Promise<void>, everyMs = 400): Promise<void> {
   const lab = await labOf(SPEC);
