@@ -50,7 +50,9 @@ handle_running() {
   if is_primary "$OWN"; then withdraw; return; fi
   status=$(timeout 5 mariadb -N -e "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'" 2>/dev/null)
   case $?/$status in
-    0/*non-Primary | 0/*Disconnected) publish stalled ;;
+    0/*non-Primary | 0/*Disconnected)
+      if ! replication_enabled; then withdraw; return; fi
+      publish stalled ;;
     124/*)
       # It may still be Primary, so the others must not act on this state.
       publish unresponsive
@@ -65,6 +67,12 @@ handle_running() {
     # grastate.dat; its data are left for the operator.
     lasted "$OUTSIDE_SECONDS" primary_peer && restart_server 'it has not merged into the Primary component'
   fi
+}
+
+# An operator who has turned replication off may be repairing or dumping this member's data.
+replication_enabled() {
+  off=$(timeout 5 mariadb -N -e "SHOW GLOBAL VARIABLES WHERE CONCAT(Variable_name, '=', Value)
+    IN ('wsrep_on=OFF', 'wsrep_provider=none', 'wsrep_cluster_address=')" 2>/dev/null) && [ -z "$off" ]
 }
 
 handle_starting() {

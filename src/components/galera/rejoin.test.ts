@@ -118,6 +118,12 @@ describe('running members', LONG, () => {
     expect(await cluster.rounds(4, { seconds: 30 })).toEqual(['restart ctl2']);
   });
 
+  it.each(['primary', 'nonPrimary'] as const)('stay up with replication turned off, beside %s peers', async (state) => {
+    const detached = { ...member('disconnected', 1), variables: 'wsrep_on\tOFF\n' };
+    const cluster = await FakeCluster.of(member(state, 9), detached, member(state, 9));
+    expect(await cluster.rounds(4, { seconds: 30 })).toEqual([]);
+  });
+
   it('are not joined by members that a restore has stopped', async () => {
     const held = (state: State): Member => ({ ...member(state, 1), 'galera-hands-off': '' });
     const cluster = await FakeCluster.of(member('primary', 9), held('gated'), held('failed'));

@@ -27,6 +27,7 @@ case "${0##*/} $*" in
     if [ -e hangs ]; then echo 'deactivating stop-sigterm success' >unit; exit 124; fi
     start ;;
   'systemctl kill'*) echo "kill ${HOST##*/}" >>../events; start ;;
+  mariadb*VARIABLES*) [ ! -e variables ] || cat variables ;;
   mariadb*) [ "$status" != frozen ] || exit 124; printf 'wsrep_cluster_status\t%s\n' "$status" ;;
   pgrep*) [ "$status" != down ] ;;
   galera_recovery*) echo opened >>opened; [ -s innodb ] && echo "--wsrep_start_position=$(cat innodb),0-1-2" ;;
