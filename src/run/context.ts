@@ -21,6 +21,8 @@ export interface Identity {
   readonly secrets: ReadonlyMap<string, string>;
   /** Key: `<host>/<certificate name>`. */
   readonly certificates: ReadonlyMap<string, { readonly certificate: string; readonly key: string }>;
+  /** Secrets of this run that replace stored ones once its spec is recorded (sync/record.ts). */
+  readonly unsaved?: ReadonlyMap<string, string>;
   readonly caCertificate: string;
   /** Passwords of boards, by host. */
   readonly boards?: ReadonlyMap<string, string>;

@@ -186,6 +186,24 @@ describe('a colleague has applied', () => {
 });
 
 describe('secrets', () => {
+  it('keep the deployed certificate until a spec with other names is recorded', async () => {
+    const { anna } = await shared();
+    const stored = async () => (await anna.secrets()).get('certificate/ctl1/rabbitmq');
+    const deployed = await stored();
+    const { cluster } = anna.input();
+    const hosts = cluster.hosts.map((host) =>
+      host.name === 'ctl3' ? { ...host, addresses: { ...host.addresses, data: '10.10.10.99' } } : host,
+    );
+    const edited = { cluster: { ...cluster, hosts } };
+    let issued;
+    const note = (run: Run) => void (issued = run.context.identity.certificates.get('ctl1/rabbitmq')?.certificate);
+    await anna.run('applies', edited, note);
+    expect(deployed).not.toContain(issued);
+    expect(await stored()).toBe(deployed);
+    await anna.apply(note, edited);
+    expect(await stored()).toContain(issued);
+  });
+
   it('keeps what only this machine has changed, and sets aside what both have', async () => {
     const { anna, ben } = await shared();
     const own = await ben.secrets();

@@ -1,6 +1,6 @@
 // The cluster's identity: every secret and certificate the components ask for, made at first use and kept
 // (encrypted) ever after. A certificate is made anew when its names changed or another CA signed it; besides, what is
-// due is renewed by who deploys the whole cluster (`renew`).
+// due is renewed by who deploys the whole cluster (`renew`). One whose names changed is stored only with the new spec.
 import type { Clock } from '../../model/clock.ts';
 import { MAIL_SECRET } from '../../components/monitoring/alertmanager.ts';
 import { CEPH_FSID_SECRET } from '../../model/volume-store.ts';
@@ -91,7 +91,7 @@ export async function ensureIdentity(input: IdentityInput): Promise<Identity> {
   const ca = await ensureCa(input);
   const identity = {
     secrets: new Map([...secrets, ...(await ensureAuthorities(input))]),
-    certificates: await ensureCertificates(input, ca),
+    ...(await ensureCertificates(input, ca)),
     caCertificate: ca.certificate,
     boards: boardPasswords(input, keeper),
   };
@@ -243,16 +243,19 @@ function goodCa({ clock, renew }: IdentityWish, keeper: SecretReader | undefined
   return due ? undefined : certificate;
 }
 
-async function ensureCertificates(input: IdentityInput, ca: PemPair): Promise<Identity['certificates']> {
-  const result = new Map<string, PemPair>();
+type Leaves = Pick<Identity, 'certificates' | 'unsaved'>;
+
+async function ensureCertificates(input: IdentityInput, ca: PemPair): Promise<Leaves> {
+  const certificates = new Map<string, PemPair>();
+  const unsaved = new Map<string, string>();
   for (const wanted of contributionsOf('certificate', input.cluster, input.deployed)) {
     for (const host of wanted.hosts) {
       // One after another: each is written before the next is made.
       // oxlint-disable-next-line no-await-in-loop
-      result.set(`${host}/${wanted.name}`, await ensureLeaf(input, ca, { wanted, host }));
+      certificates.set(`${host}/${wanted.name}`, await ensureLeaf(input, { ca, unsaved }, { wanted, host }));
     }
   }
-  return result;
+  return { certificates, ...(unsaved.size > 0 && { unsaved }) };
 }
 
 interface Leaf {
@@ -260,13 +263,21 @@ interface Leaf {
   readonly host: string;
 }
 
-async function ensureLeaf(input: IdentityInput, ca: PemPair, leaf: Leaf): Promise<PemPair> {
+async function ensureLeaf(
+  input: IdentityInput,
+  { ca, unsaved }: { readonly ca: PemPair; readonly unsaved: Map<string, string> },
+  leaf: Leaf,
+): Promise<PemPair> {
   const good = goodLeaf(input, input.keeper, leaf);
   if (good !== undefined) return good;
   const { issueLeaf } = await import('../../lib/x509.ts');
-  const fresh = await issueLeaf(ca, leafRequest(input.cluster, leaf), input.clock.now());
+  const request = leafRequest(input.cluster, leaf);
+  const fresh = await issueLeaf(ca, request, input.clock.now());
+  const kept = keptPair(input.keeper, secretOf(leaf));
+  // The spec with the new names may yet be refused, and the hosts then go on with the stored certificate.
+  const store = kept === undefined || hasNames(kept, request) ? input.keeper : unsaved;
   // One value, so that a kill cannot part a certificate from its key.
-  input.keeper.set(secretOf(leaf), fresh.certificate + fresh.key);
+  store.set(secretOf(leaf), fresh.certificate + fresh.key);
   return fresh;
 }
 
@@ -311,15 +322,18 @@ function isGood(
   request: LeafRequest & { readonly issuer: string },
   { clock, renew }: IdentityWish,
 ): boolean {
-  const facts = leafFacts(pair.certificate);
   const due = isDue(pair.certificate, RENEW_DAYS, clock);
   return (
     renew.certificates !== 'all' &&
     !(renew.certificates === 'due' && due) &&
-    facts.issuer === request.issuer &&
-    sameSet(facts.dnsNames, request.dnsNames) &&
-    sameSet(facts.addresses, request.addresses)
+    leafFacts(pair.certificate).issuer === request.issuer &&
+    hasNames(pair, request)
   );
+}
+
+function hasNames({ certificate }: PemPair, request: LeafRequest): boolean {
+  const { dnsNames, addresses } = leafFacts(certificate);
+  return sameSet(dnsNames, request.dnsNames) && sameSet(addresses, request.addresses);
 }
 
 function sameSet(a: readonly string[], b: readonly string[]): boolean {

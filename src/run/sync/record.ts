@@ -30,6 +30,8 @@ export async function copyState(
   sessions: Sessions,
   wish: Pick<LockWish, 'held' | 'breakLock'> = {},
 ): Promise<void> {
+  const { keeper, context } = run;
+  for (const [name, value] of context.identity.unsaved ?? []) if (keeper.get(name) !== value) keeper.set(name, value);
   const content = await presentState(run);
   if (content === undefined) return;
   const changed = differs(content, run.synced.newest?.content) || filesOf(run) !== undefined;
