@@ -73,6 +73,7 @@ describe.skipIf(TWINS === undefined)('a member', { timeout: 15 * MINUTES }, () =
     await until('the server listens', 60, async () => log.includes(closed));
     // Only the guards keep the services from it.
     await on(`curl -sSf --noproxy '*' http://${closed}/`);
+    await until('the server has logged that request', 60, async () => log.includes(`${closed} / done`));
     return async () => {
       server.kill();
       member.close();
