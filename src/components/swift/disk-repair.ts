@@ -98,7 +98,8 @@ function tooSmall(newDisk: string, lines: readonly string[]): RecoveryVerdict | 
 function refill(lines: readonly string[]): RecoveryVerdict {
   const open = lineAfter(lines, 'wait ');
   if (open === undefined) return DONE;
-  const reason = `Swift's replicators: ${lineAfter(lines, 'fill ')}; ${open}`;
+  const errors = open.includes('failures') ? " (`journalctl -u 'swift-*-replicator'` there shows any errors)" : '';
+  const reason = `Swift's replicators: ${lineAfter(lines, 'fill ')}; ${open}${errors}`;
   return { kind: 'wait', reason, ...(!/does not|not mounted/.test(open) && { getsOn: true }) };
 }
 
